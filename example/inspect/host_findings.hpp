@@ -74,6 +74,8 @@ public:
 
     /// None if the log has no label yet, or has lost it.
     quorate::node_id id() const { return id_; }
+    /// The number of the catalog's own group; none if the host has no catalog.
+    quorate::group_id catalog() const { return catalog_; }
     std::vector<quorate::group_id> groups() const { return images_.groups(); }
     std::optional<group_findings> find(quorate::group_id group) const {
         auto const image = images_.find(group);
@@ -113,12 +115,14 @@ private:
                     bad.text =
                         quorate::codecs::concat({"entry ", e.header.index.value, ": ", bad.text});
             });
+        catalog_ = records.catalog().group;
         auto const unfinished = records.finish(images_);
         return bad ? bad : unread ? unread : unfinished;
     }
 
     std::string directory_;
     quorate::node_id id_;
+    quorate::group_id catalog_;
     stores::log_state state_;  ///< of the shared log
     hosting::image_list images_;
 };

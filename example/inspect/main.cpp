@@ -180,6 +180,7 @@ void inspect_host(options const& o, inspect::log_findings const& log,
                   ending& out) {
     auto& r = out.report;
     r["host"] = host.id().value;
+    if (host.catalog()) r["catalog_group"] = host.catalog().value;
     r["store"] = quorate::to_text(log.image().state.identity.store);
     r["starts"] = log.image().state.start.value;
     add_log(log, out);

@@ -216,6 +216,20 @@ concept durable_machine = requires(M& m, M const& c, machine_position const& p) 
     { c.fresh() } -> std::same_as<M>;
 };
 
+/// A durable machine whose database takes the place of regular snapshots on a host
+/// (doc/large_groups.md). The host compacts the group's log up to what the database has synced, and
+/// saves the state only while a member or a backup needs it. A single node ignores the function.
+///
+/// `std::uint64_t sync_commits() const` makes all earlier commits of this machine durable, and
+/// returns about the number of bytes that `save` would write. A later start must find this state or
+/// one that was committed after the call, even if a `fresh()` machine was committed before the call.
+/// It runs on the disk executor, after the first commit, and while further commands are applied and
+/// committed. If it throws, the replica stops.
+template <class M>
+concept syncing_machine = durable_machine<M> && requires(M const& m) {
+    { m.sync_commits() } -> std::same_as<std::uint64_t>;
+};
+
 }  // namespace quorate::inline v1
 
 namespace quorate::inline v1::machines {
@@ -339,6 +353,10 @@ constexpr void warn_of_ignored_members() {
     if constexpr (!requires(M const& m) { m.fresh(); })
         QUORATE_WARN_IF_PUBLIC(
             M, fresh, "state_machine: fresh is ignored; it must be public M fresh() const");
+    if constexpr (durable_machine<M> && !syncing_machine<M>)
+        QUORATE_WARN_IF_PUBLIC(M, sync_commits,
+                               "state_machine: sync_commits is ignored; it must be public "
+                               "std::uint64_t sync_commits() const");
     // A single public freeze, commit or position of a wrong form is an error. Private members often
     // have these names, so only a call shows that an overload was meant for the node.
     if constexpr (!freezes<M> && requires(M& m) { m.freeze(); })

@@ -181,6 +181,25 @@ BOOST_FIXTURE_TEST_CASE(a_restore_takes_only_the_listed_groups, fixture) {
     BOOST_TEST(1000U < at(9).find({3})->status().commit.value);
 }
 
+BOOST_FIXTURE_TEST_CASE(hosts_that_share_a_restore_take_each_group_once, fixture) {
+    open_one();
+    BOOST_REQUIRE(!take(1).bad);
+    auto const restore_on = [&](std::uint64_t id, std::vector<node_id> all) {
+        return backups::restore_host<numbers>(backup, options_of(id), majority::of(id),
+                                              "127.0.0.1:1", progress, {.hosts = std::move(all)});
+    };
+    BOOST_TEST(
+        fails(restore_on(7, {{8}, {9}}).second, errc::option_invalid, "host 7 is not among"));
+    auto const first = restore_on(8, {{8}, {9}}).first;
+    auto const second = restore_on(9, {{9}, {8}}).first;
+    for (std::uint64_t g = 1; g <= 3; ++g) BOOST_TEST(first.contains({g}) != second.contains({g}));
+
+    std::string shares;  // hosts of different releases must agree on them
+    for (std::uint64_t g = 1; g <= 20; ++g)
+        shares += std::to_string(backups::restoring_host({g}, {{1}, {2}, {3}}).value);
+    BOOST_TEST(shares == "11111332313212233133");
+}
+
 // (rule: types-checked-at-open) The new command decodes from the bytes of the old one.
 BOOST_FIXTURE_TEST_CASE(a_host_with_a_changed_command_type_does_not_open, fixture) {
     open_one();

@@ -111,10 +111,12 @@ struct fleet {
         for (auto const& [other, h] : hosts)
             if (h.status().state == run_state::running) o.addresses[{other}] = h.local_address();
         configure(o);
-        auto const machine = [id, declines = declines,
-                              first = first_state(id)](group_id group) -> std::optional<Machine> {
+        auto const machine = [id, declines = declines, first = first_state(id)](
+                                 replica_info const& r) -> std::optional<Machine> {
+            auto const group = r.group;
             if (declines(id, group)) return std::nullopt;
             if constexpr (std::is_same_v<Machine, numbers>) return numbers{group, first};
+            else if constexpr (durable_machine<Machine>) return Machine{id, r.directory};
             else return Machine{};
         };
         return hosts.try_emplace(id, context.get_executor(), std::move(o), machine).first->second;

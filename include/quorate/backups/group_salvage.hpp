@@ -46,7 +46,10 @@ template <class Policies>
 
     host_backup_writer out;
     auto bad = out.open(directory);
-    if (!bad) bad = salvager.run(skip, out.file_of(group));
+    if (!bad && machine.syncs()) bad = machine.open({});
+    if (!bad && machine.position().at.index && !contents.configurations.empty())
+        bad = salvager.run_from_database(skip, out.file_of(group), out.file_of({}));
+    else if (!bad) bad = salvager.run(skip, out.file_of(group));
     if (bad) return {salvager.report(), std::move(bad)};
     out.add_written({group, salvager.report().cluster, salvager.report().state});
     return {salvager.report(), out.finish()};

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <ctime>
 #include <optional>
+#include <quorate/backups/file.hpp>
 #include <quorate/backups/salvaged.hpp>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
@@ -58,7 +59,29 @@ public:
             if (f && !has_failed) return f;
         }
         if (auto f = compare_with(skip)) return f;
-        return save(path);
+        return save(path, {report_.state.at, {log_.configurations.back()}});
+    }
+    /// The same with a machine whose database has the state that the log continues. That state is
+    /// first saved to a temporary file, because each failed command needs a new replay.
+    failure run_from_database(std::vector<log_index> const& skip, std::string const& path,
+                              std::string const& temporary) {
+        auto const& found = machine_.position();
+        if (found.store != log_.identity.store ||
+            !core::term_view{log_.base, log_.last, log_.terms}.holds(found.at))
+            return {errc::store_foreign,
+                    "salvage: this log does not continue the state machine's database; use another "
+                    "member"};
+        stored_configuration const* then = &log_.configurations.front();
+        for (auto const& c : log_.configurations)
+            if (c.at.index <= found.at.index) then = &c;
+        turn_.past.era = membership::era_of(then->payload.view());
+        machine_.use_level(turn_.past.era.level);
+        auto bad = save(temporary, {found.at, {*then}});
+        if (!bad) bad = database_.emplace(log_stores::system_files{}, temporary).open();
+        if (!bad) bad = run(skip, path);
+        database_.reset();
+        static_cast<void>(log_stores::system_files{}.remove(temporary));
+        return bad;
     }
     salvaged const& report() const { return report_; }
 
@@ -83,7 +106,7 @@ private:
                                     "; use a newer program"})};
         // No node has this store, so none accepts what a durable machine commits here.
         if (auto f = machine_.open({~log_.identity.store.high, ~log_.identity.store.low})) return f;
-        if (machine_.position().at.index)
+        if (machine_.position().at.index && !database_)
             return {errc::option_invalid,
                     "salvage: the state machine's database already contains data; give it an empty "
                     "one"};
@@ -91,6 +114,7 @@ private:
         usable_ = std::move(found.whole);
         core::term_view const held{log_.base, log_.last, log_.terms};
         std::erase_if(usable_, [&](snapshot_id const& id) { return !held.holds(id.at); });
+        if (database_) usable_ = {database_->id()};
         report_.state.at = held.last_id();
         report_.cluster = log_.identity.cluster;
         return std::move(bad);
@@ -102,8 +126,9 @@ private:
         for (; !usable_.empty(); usable_.pop_back()) {
             typename Snapshots::source from;
             progress_.of += usable_.back().digest.bytes;
-            why = snapshots_.pin(usable_.back(), from);
-            if (!why) why = driver::load(machine_, from, progress_);
+            why = database_ ? driver::load(machine_, *database_, progress_)
+                            : snapshots_.pin(usable_.back(), from);
+            if (!why && !database_) why = driver::load(machine_, from, progress_);
             if (!why) break;
         }
         if (usable_.empty() && log_.base.index)
@@ -198,10 +223,10 @@ private:
         return {};
     }
 
-    failure save(std::string const& path) {
+    failure save(std::string const& path, log_base base) {
         auto const& traits = machine_.traits();
         snapshot_head head;
-        head.base = {report_.state.at, {log_.configurations.back()}};
+        head.base = std::move(base);
         head.cluster = report_.cluster;
         head.taken_at = static_cast<std::uint64_t>(std::time(nullptr));
         head.version = traits.snapshot_version(traits.usable(turn_.past.era.level));
@@ -222,6 +247,7 @@ private:
     Snapshots& snapshots_;
     work_progress& progress_;
     std::vector<snapshot_id> usable_;  ///< the snapshots that the log reaches, the newest last
+    std::optional<file> database_;     ///< the saved state of `run_from_database`
     driver::machine_turn turn_;
     salvaged report_;
 };

@@ -34,6 +34,9 @@ template <class Policies>
 /// Does what `salvage` does, for one group of a stopped host. `options` are the host's. It writes
 /// `directory` as a host's backup that has only this group, for `restore_host`.
 ///
+/// A `syncing_machine` usually has no snapshot. Let `factory` open a copy of the replica's database
+/// then: the salvage changes it.
+///
 /// Blocks the calling thread. Errors: those of `salvage`, and wrong_group (the host has no replica
 /// of the group). After an error, `directory` is an incomplete backup that the next call replaces.
 ///

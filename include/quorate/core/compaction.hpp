@@ -103,18 +103,68 @@ void leave_behind(state<Rules>& s, leader& l) {
     }
 }
 
-/// See raft::snapshot_taken().
+/// Removes the entries up to `upto`, if the log has any.
 template <class Rules>
-void note_snapshot(state<Rules>& s, snapshot_id const& newest, log_index upto, effects& out) {
-    bool const is_usable = newest.at.index <= stable_index(s) && s.log.holds(newest.at);
-    if (is_usable && s.snapshot.at.index <= newest.at.index) s.snapshot = newest;
-    upto = std::min(upto, compaction_limit(s));
+void compact_log(state<Rules>& s, log_index upto, effects& out) {
     if (upto <= s.log.base().index) return;
     keep_arrival(s, out);
     auto base = base_at(s, upto);
     s.log.compact_to(upto);
     ask_write(s, out, writes::compact_to{std::move(base)});
     if (auto* l = std::get_if<leader>(&s.office)) leave_behind(s, *l);
+}
+
+/// See raft::snapshot_taken().
+template <class Rules>
+void note_snapshot(state<Rules>& s, snapshot_id const& newest, log_index upto, effects& out) {
+    bool const is_usable = newest.at.index <= stable_index(s) && s.log.holds(newest.at);
+    if (is_usable && s.snapshot.at.index <= newest.at.index) s.snapshot = newest;
+    compact_log(s, std::min(upto, compaction_limit(s)), out);
+}
+
+/// How far a leader can compact its log without causing another snapshot transfer.
+struct member_needs {
+    static constexpr log_index nothing{~std::uint64_t{0}};
+
+    log_index receivers = nothing;  ///< for members that receive a snapshot
+    log_index present = nothing;    ///< for those, and for all members that take entries
+    log_index all = nothing;        ///< also for members that are silent or full
+    bool wants_snapshot = false;    ///< a member that responds needs one, or is receiving one
+};
+
+/// See raft::needs_of_members().
+template <class Rules>
+member_needs needs_of_members(state<Rules> const& s) {
+    member_needs needs;
+    auto const* const l = std::get_if<leader>(&s.office);
+    for (std::size_t at = 0; l && at < l->peers.size(); ++at) {
+        auto const& p = l->peers[at];
+        if (s.is_self(at) || s.now < p.left_until) continue;
+        if (is_receiving(s, p)) {
+            needs.wants_snapshot = true;
+            needs.receivers = std::min(needs.receivers, p.receives.at);
+        } else if (p.mode == peer_mode::snapshot) {
+            if (p.reachable() == reachability::yes && !p.is_spared) needs.wants_snapshot = true;
+        } else {
+            bool const is_present = p.reachable() != reachability::no && !p.is_spared;
+            auto& limit = is_present ? needs.present : needs.all;
+            limit = std::min(limit, p.match);
+        }
+    }
+    needs.present = std::min(needs.present, needs.receivers);
+    needs.all = std::min(needs.all, needs.present);
+    return needs;
+}
+
+/// See raft::note_saving().
+template <class Rules>
+void note_saving(state<Rules>& s) {
+    if (auto* const l = std::get_if<leader>(&s.office))
+        for (peer& p : l->peers)
+            if (p.mode == peer_mode::snapshot && !is_receiving(s, p)) {
+                p.receives = {};
+                p.receives.moved = s.now;
+            }
 }
 
 /// See raft::snapshot_sent(). The member's log may begin behind `at` now, so the leader asks. It

@@ -419,6 +419,24 @@ public:
         note_snapshot(s_, newest, upto, out);
     }
 
+    // For a state machine that syncs its own state, and has a snapshot only at times.
+
+    /// Compacts the log up to `upto`, which the machine has synced, but not beyond a snapshot that
+    /// this node keeps. Precondition: `upto` is at most stable_index().
+    void machine_synced(log_index upto, bool keeps_snapshot, effects& out) {
+        checked_step const step{s_};
+        assert(upto <= stable_index());
+        if (!keeps_snapshot) s_.snapshot = {};
+        compact_log(s_, s_.snapshot.at.index ? std::min(upto, s_.snapshot.at.index) : upto, out);
+    }
+    member_needs needs_of_members(instant now) {
+        s_.now = now;
+        return core::needs_of_members(s_);
+    }
+    /// The snapshot that members wait for makes progress, so a membership change must not time out
+    /// (rule: waiting-is-not-a-timeout).
+    void note_saving() { core::note_saving(s_); }
+
     /// The log has reached its bound. If a member that receives a snapshot holds it back, this
     /// leader waits no longer for that one, and tells which it is.
     std::optional<slow_receiver> leave_slowest(instant now) {

@@ -227,7 +227,7 @@ template <class Policies>
 bool running_engine<Policies>::submit_sync() {
     [[maybe_unused]] auto& disk = replica_.disk();
     if constexpr (log_stores::log_sharer<typename Policies::log_store>) {
-        if (disk.call() == disk_call::open) return false;
+        if (disk.call() == disk_call::open || replica_.closes_database()) return false;
         auto const make_call = [this] {
             return [self = pointer{this}] {
                 self->run_job(lane::disk);

@@ -111,6 +111,7 @@ public:
     machine_traits const& traits() const { return hosted_.traits(); }
     /// For the jobs that save and load the state.
     hosted_machine& hosted() { return hosted_; }
+    hosted_machine const& hosted() const { return hosted_; }
     replica_clock& time() { return time_; }
     replica_clock const& time() const { return time_; }
 

@@ -235,6 +235,11 @@ public:
         else if (which == lane::machine) end_turn();
         else snapshots_.end(which);
     }
+    /// Whether the disk's job on a host also destroys the state machine. Callers may keep a stopped
+    /// node, while the host opens or deletes its database (rule: databases-follow-replicas).
+    bool closes_database() const {
+        return disk_.call() == disk_call::close && machine_.hosted().has_database();
+    }
     /// For a sync that is submitted in place of `run`.
     store_lane<store_type>& disk() { return disk_; }
 
@@ -454,6 +459,8 @@ private:
             return;
         }
         disk_.run();
+        if constexpr (log_stores::log_sharer<store_type>)
+            if (closes_database()) machine_.hosted().destroy();
         if (auto* const opened = disk_.opened()) conductor_.check_store(*opened, types_);
     }
     void end_disk() {

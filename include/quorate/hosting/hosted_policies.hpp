@@ -90,6 +90,12 @@ struct hosted_policies : Policies {
     using entropy = seeded_entropy;
     using observer = group_observer<typename Policies::observer>;
 
+    /// See replica_directories::sync_machines().
+    template <class Options>
+    static failure sync_machine_directories(Options const& o) {
+        return group_store::log_of(o.store).directories().sync_machines();
+    }
+
     static constexpr bool queues_snapshot_jobs = true;
     /// The engine calls it instead of posting the job to `disk`.
     template <class Options, class Job>

@@ -51,6 +51,17 @@ public:
         return path_of(machines, name_of(group, store));
     }
 
+    /// Makes the names of the machines' directories durable, because a database syncs only what is
+    /// inside its own. Blocks, and may be called from any thread.
+    failure sync_machines() const {
+        std::error_code ignored;
+        if (!has_real_files || !std::filesystem::exists(codecs::to_path(path_ + machines), ignored))
+            return {};
+        auto files = files_;
+        auto bad = files.sync_directory(path_ + machines);
+        return bad ? bad : files.sync_directory(path_);
+    }
+
     /// Schedules the removal of a replica's directories for when the entry `gone_at` is durable.
     /// Before that, a crash would bring the replica back without its state.
     void drop(group_id group, incarnation store, log_index gone_at) {

@@ -561,7 +561,8 @@ private:
     failure make_machine(group_id group, incarnation store, prepared_machine& machine) const {
         if (auto bad = host_.catalog ? host_.catalog->refuse(group) : failure{}) return bad;
         replica_info info{group};
-        if (maker_of(group).is_durable) info.directory = host_.log->machine_directory(group, store);
+        if (maker_of(group).is_durable)
+            info.directory = host_.log->directories().machine_of(group, store);
         auto bad = call_program([&] { machine = maker_of(group).prepare(info); });
         if (bad || machine) return bad;
         return {errc::wrong_group,

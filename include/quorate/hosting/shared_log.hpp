@@ -157,10 +157,8 @@ public:
         space_.expect_snapshot(group, 0);
         remove_directories(group, image->store);
     }
-    std::string machine_directory(group_id group, incarnation store) const {
-        return directories_.machine_of(group, store);
-    }
-    /// Removes them once all that is staged is durable. Precondition: no image has this store.
+    replica_directories<files_type> const& directories() const { return directories_; }
+    /// Removes a replica's directories once all that is staged is durable. Precondition: no image has this store.
     void remove_directories(group_id group, incarnation store) {
         if (!is_open_) return;
         directories_.drop(group, store, journal_.last());

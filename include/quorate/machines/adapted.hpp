@@ -220,6 +220,11 @@ public:
             if (found != machine_position{}) clock_.open(machine_);
         return found;
     }
+    std::uint64_t sync_commits() const
+        requires syncing_machine<M>
+    {
+        return machine_.sync_commits();
+    }
     std::uint64_t payload_bytes() const
         requires durable_machine<M> && requires(M const& m) { m.payload_bytes(); }
     {

@@ -486,6 +486,11 @@ public:
         check_records();
         return *position_;
     }
+    std::uint64_t sync_commits() const
+        requires syncing_machine<M>
+    {
+        return machine_.sync_commits();
+    }
     std::uint64_t payload_bytes() const
         requires requires(M const& m) {
             requires durable_machine<M>;

@@ -58,7 +58,7 @@ struct sent_snapshot {
 /// What a node has and does of snapshots.
 struct snapshot_status {
     log_index newest;  ///< its newest one is of the state after this entry; none if it has none
-    std::uint64_t bytes = 0;  ///< of that one
+    std::uint64_t bytes = 0;  ///< of that one; without one, the estimate of a `syncing_machine`
     std::uint64_t saved = 0;  ///< bytes written of one that is being made; 0 if none is
     node_id from;             ///< of which node it is receiving one; none if of none
     std::uint64_t done = 0;   ///< bytes received of that, and then loaded ...

@@ -53,6 +53,7 @@ public:
             commit(m);  // the first entries of a log are no commands
             expect_image("commit: must store the position even if no command was applied");
             apply_all(m);
+            if constexpr (syncing_machine<machine>) sync_after_discarded_load(m);
             exchange(m);
             apply_all(m);
         }
@@ -110,6 +111,20 @@ private:
         other.reset();
         expect_image("destroy: destroying the old machine must not affect the new machine's data");
         expect(save(m) == state_, "swap: the machine must have the loaded state afterwards");
+    }
+
+    /// A node may commit a snapshot that it then does not use.
+    void sync_after_discarded_load(machine& m) {
+        {
+            machine other(m.fresh());
+            reader in{state_};
+            other.load(in);
+            other.commit({{1, 2}, {{3}, {++index_}}});
+        }
+        static_cast<void>(m.sync_commits());
+        expect_image(
+            "sync_commits: this machine's state must count again, even if a loaded one was "
+            "committed later");
     }
 
     void commit(machine& m) {

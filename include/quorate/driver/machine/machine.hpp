@@ -76,6 +76,13 @@ public:
             return at_work_.machine().payload_bytes();
         } else return 0;
     }
+    static std::uint64_t sync_commits(void* room) {
+        return static_cast<machine_room*>(room)->at_work_.machine().sync_commits();
+    }
+    static constexpr auto sync_function() -> std::uint64_t (*)(void*) {
+        if constexpr (syncing_machine<Machine>) return &sync_commits;
+        else return nullptr;
+    }
     void freeze() { frozen_.take(at_work_.machine()); }
     failure save(writer& out) {
         auto bad = save_machine(frozen_.of(at_work_.machine()), out);
@@ -166,7 +173,8 @@ public:
             .drop_frozen = nothing,
             .replace = nothing,
             .discard = nothing,
-            .use_level = [](void*, std::uint32_t) {}};
+            .use_level = [](void*, std::uint32_t) {},
+            .sync_commits = nullptr};
         call_ = &table;
         loses_settings_ = false;
     }
@@ -196,6 +204,14 @@ public:
         return call_machine([] { return "copied its state for a snapshot (freeze)"; },
                             [&] { call_->freeze(room_.get()); });
     }
+    /// Whether it is a `durable_machine`, also at a witness.
+    bool has_database() const { return has_database_; }
+    /// Whether it is a `syncing_machine`.
+    bool syncs() const { return call_->sync_commits != nullptr; }
+    /// May throw. Precondition: `syncs()`.
+    std::uint64_t sync_commits() { return call_->sync_commits(room_.get()); }
+    /// Destroys the machine. Only the const functions may be called afterwards.
+    void destroy() { room_.reset(); }
     failure save(writer& out) { return call_->save(room_.get(), out); }
     failure load(reader& in, std::uint32_t version) {
         return call_->load(room_.get(), in, version);
@@ -229,9 +245,10 @@ private:
         void (*replace)(void*);
         void (*discard)(void*);
         void (*use_level)(void*, std::uint32_t);
+        std::uint64_t (*sync_commits)(void*);
     };
     hosted_machine(void* room, functions const& table)
-        : room_{room, table.destroy}, call_{&table} {}
+        : room_{room, table.destroy}, call_{&table}, has_database_{table.traits.is_durable} {}
     template <class Machine, class Factory>
     static hosted_machine host_with(Machine machine, Factory factory) {
         using room = machine_room<Machine, Factory>;
@@ -258,7 +275,8 @@ private:
             .replace = [](void* r) { static_cast<room*>(r)->replace(); },
             .discard = [](void* r) { static_cast<room*>(r)->discard(); },
             .use_level = [](void* r,
-                            std::uint32_t level) { static_cast<room*>(r)->use_level(level); }};
+                            std::uint32_t level) { static_cast<room*>(r)->use_level(level); },
+            .sync_commits = room::sync_function()};
         return hosted_machine{new room{std::move(machine), std::move(factory)}, table};
     }
 
@@ -267,6 +285,7 @@ private:
     machine_position position_;
     std::uint64_t payload_bytes_ = 0;
     bool loses_settings_ = false;
+    bool has_database_;
 };
 
 }  // namespace quorate::inline v1::driver

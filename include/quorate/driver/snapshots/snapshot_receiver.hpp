@@ -53,6 +53,10 @@ public:
         wanted_ = r;
     }
     bool is_busy() const { return job_ != job::none; }
+    /// Whether a second machine exists, or is being loaded.
+    bool has_machine() const { return job_ == job::load || has_leftovers_; }
+    /// Whether the last removal of old snapshots has left some, and no other one is due.
+    bool has_unremoved() const { return is_tidy_ && has_unremoved_; }
     /// Whether the job loads a state of several chunks.
     bool loads_large_state() const { return job_ == job::load && 1 < now_->stored.digest.chunks; }
     /// Counts a job that waits for other groups' jobs as one more byte per `interval`, so that the
@@ -141,7 +145,7 @@ public:
                 case job::write: return write(*now_);
                 case job::load: return load(*now_, machine);
                 case job::discard: return machine.discard(), failure{};
-                case job::tidy: return shelf_.remove_before(kept_), failure{};
+                case job::tidy: has_unremoved_ = !shelf_.remove_before(kept_); return {};
                 case job::make_room: return shelf_.remove_parts(), failure{};
             }
             return {};
@@ -290,6 +294,7 @@ private:
     job job_ = job::none;
     bool has_leftovers_ = false;  ///< a machine stands beside the one at work
     bool lacks_room_ = false;
+    bool has_unremoved_ = false;  ///< belongs to the job while `is_tidy_` is false
     bool is_witness_;
 };
 

@@ -94,6 +94,12 @@ public:
             auto const all = store_.list();
             has_lost = log.joined != in_repair && log.base.index < own.at.index &&
                        std::ranges::find(all, own.at, &snapshot_id::at) == all.end();
+            // A crash came between the commit of a received snapshot and the log's new base. This
+            // machine has no older state to return to, so the log begins anew after that snapshot.
+            if (machine.syncs() && usable.empty() && log.base.index &&
+                log.base.index < own.at.index)
+                for (auto const& id : all)
+                    if (id.at == own.at) usable.push_back(id);
         }
         trouble seen{.damaged = found.is_damaged};
         if (auto f = load_newest(usable, machine, progress, log, seen)) return f;
@@ -116,6 +122,8 @@ public:
         // To give the log up for that would do harm. One that has lost entries is lost anyway.
         bool const is_lost = seen.damaged || has_lost || log.joined == in_repair;
         if (is_lost && !seen.misread && !seen.other) start_->anew = log_base{};
+        if (machine.syncs())
+            add(log.note, "the state machine's database has lost commits that it had synced");
         return none_usable(log, seen);
     }
 
@@ -172,13 +180,18 @@ public:
     /// Removes the snapshots up to the newest of these two, but for the two, and parts that the
     /// newest makes useless. So a damaged snapshot goes when another one has taken its place
     /// (rule: damaged-snapshot-is-replaced). One that is being sent stays until the next call. One
-    /// that cannot be removed does no harm but for its space.
-    void remove_before(kept_snapshots const& kept) {
+    /// that cannot be removed does no harm but for its space. False if one stays.
+    bool remove_before(kept_snapshots const& kept) {
         std::lock_guard const lock{guard_};
         remove_parts([&](snapshot_id const& part) { return part.at <= kept.newest.at; });
+        auto const is_old = [&](snapshot_id const& id) {
+            return id.at <= kept.newest.at && id != kept.newest && id != kept.older;
+        };
         for (auto const& id : store_.list())
-            if (id.at <= kept.newest.at && id != kept.newest && id != kept.older)
-                static_cast<void>(store_.remove(id));
+            if (is_old(id)) static_cast<void>(store_.remove(id));
+        for (auto const& id : store_.list())
+            if (is_old(id)) return false;
+        return true;
     }
 
 private:

@@ -28,6 +28,7 @@
 #include <quorate/driver/snapshots/snapshot_sender.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/snapshots/state_comparison.hpp>
+#include <quorate/driver/snapshots/sync_schedule.hpp>
 #include <quorate/driver/waiters/snapshot_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/errc.hpp>
@@ -57,6 +58,8 @@ template <class Policies, class Network>
 class snapshots {
     using pump_type = pump<Policies, Network>;
     using announcer_type = announcer<typename Policies::observer>;
+    /// Only the engine of a host has the code for `database_`.
+    static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
 
 public:
     snapshots(pump_type& pump, Network& network, announcer_type& says,
@@ -70,7 +73,13 @@ public:
           // The entries of a witness are small, and its snapshots are empty.
           schedule_{options.witness ? options.snapshot_log_bytes / 32 + 1
                                     : options.snapshot_log_bytes},
-          receiver_{shelf_, options.witness} {}
+          receiver_{shelf_, options.witness} {
+        if constexpr (is_hosted)
+            if (machine.hosted().syncs()) {
+                database_.get_or_make(options.snapshot_log_bytes);
+                schedule_ = snapshot_schedule{std::uint64_t{1} << 60U};  // only on request
+            }
+    }
 
     /// Loads the machine, behind the opening of the log and where that runs.
     failure restore(recovered_log& log) {
@@ -92,14 +101,15 @@ public:
         schedule_.begin(newest, older);
         schedule_.found_log(log.bytes, log.last);
         // Who needs what was cut off gets a snapshot, so there must be one.
-        if ((log.base.index && !newest.at.index) || shelf_.has_found_damage()) schedule_.ask();
+        bool const lacks_one = (log.base.index && !newest.at.index) || shelf_.has_found_damage();
+        if (lacks_one && !database_) schedule_.ask();
         return {newest, shelf_.held()};
     }
 
     // ---- callers
 
     void on(requests::snapshot& r, error_code const& why_not) {
-        if (r.need != compaction_need::none) return early_.ask(r.need);
+        if (r.need != compaction_need::none) return compact_early(r.need);
         if (why_not) return complete(r.op, why_not, snapshot_report{});
         callers_.add({std::move(r.op), r.id});
         schedule_.ask();
@@ -137,9 +147,15 @@ public:
 
     // ---- when space is short
 
-    void compact_early(compaction_need need) { early_.ask(need); }
+    void compact_early(compaction_need need) {
+        if constexpr (is_hosted)
+            if (database_) return database_->schedule.ask(need);
+        early_.ask(need);
+    }
     /// Call it before `settle` if the log has a limit.
     void bound_log(log_quota log) {
+        if constexpr (is_hosted)
+            if (database_) return database_->schedule.set_log(log);
         schedule_.bound_log(log.limit);
         if (!is_at_work() || !log.is_nearly_reached()) return;
         // While the machine lags, each snapshot would delay it and free next to nothing.
@@ -155,6 +171,7 @@ public:
     bool is_receiving() const { return receiver_.wanted().has_value(); }
     /// The disk space that snapshots will still take, if the state grows as fast as the log.
     std::uint64_t bytes_needed() const {
+        if (database_) return state_bytes();
         if (!receiver_.is_tidy(kept())) return 0;  // an old one is being removed
         auto const next =
             schedule_.newest().digest.bytes + schedule_.new_bytes(machine_.applied_bytes());
@@ -194,6 +211,8 @@ public:
         if (is_held) cut_log();
         schedule_.applied(machine_.applied(), raft.last_index());
         if (sender_) sender_->expire(pump_.now());
+        if constexpr (is_hosted)
+            if (database_) settle_database();
         pass_missed_point();
         take_early_step();
         machine_.stay_within_disk(!is_saving() && is_due());
@@ -209,6 +228,10 @@ public:
         if (which == lane::fetch) return receiver_.begin(kept());
         if (which == lane::send) return sender_ && sender_->begin(pump_.now());
         if (which == lane::lend) return lender_ && lender_->begin(schedule_.newest());
+        if constexpr (is_hosted) {
+            if (is_syncing()) return false;
+            if (database_ && begin_sync()) return true;
+        }
         // On a slow disk the old ones would come to be many otherwise.
         if (!is_saving() && is_due() && receiver_.is_tidy(kept())) begin_snapshot();
         return maker_ && maker_->start_job();
@@ -218,22 +241,31 @@ public:
     bool queue(lane which) {
         set_queued(which, true);
         if (which == lane::fetch) return receiver_.loads_large_state();
-        return which == lane::save && maker_->handles_whole_state() && has_large_state();
+        return which == lane::save && !is_syncing() && maker_->handles_whole_state() &&
+               has_large_state();
     }
-    bool has_large_state() const { return 1 < schedule_.newest().digest.chunks; }
+    bool has_large_state() const {
+        return database_ ? chunk_bytes() < state_bytes() : 1 < schedule_.newest().digest.chunks;
+    }
     /// Of the job that has just begun, until its `end`; null if that lane never calls the machine.
     work_progress const* progress_of(lane which) const {
-        if (which == lane::save) return &maker_->progress();
+        static constexpr work_progress unknown;
+        if (which == lane::save) return is_syncing() ? &unknown : &maker_->progress();
         return which == lane::fetch ? &receiver_.progress() : nullptr;
     }
     void run(lane which) {
-        if constexpr (queues_snapshot_jobs<Policies>) set_queued(which, false);
+        if constexpr (is_hosted) {
+            set_queued(which, false);
+            if (which == lane::save && is_syncing()) return run_sync();
+        }
         if (which == lane::save) maker_->run(machine_.hosted());
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
         else if (which == lane::send) sender_->run();
         else lender_->run();
     }
     void end(lane which) {
+        if constexpr (is_hosted)
+            if (which == lane::save && is_syncing()) return end_sync();
         if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
         if (which == lane::fetch) {
             auto const bad = receiver_.end();
@@ -254,7 +286,7 @@ public:
     /// Is a job under way, in any lane?
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
-               (sender_ && sender_->is_busy()) || (lender_ && lender_->is_busy());
+               (sender_ && sender_->is_busy()) || (lender_ && lender_->is_busy()) || is_syncing();
     }
     instant deadline() const {
         auto at = sender_ ? sender_->deadline() : instant::max();
@@ -266,6 +298,10 @@ public:
             if (early_.is_asked() && pump_.now() < retry_at) at = std::min(at, retry_at);
             at = std::min(at, early_.deadline(pump_.now()));
         }
+        if constexpr (is_hosted)
+            if (database_)
+                for (instant const due : {database_->snapshot_until, database_->removal_at})
+                    if (pump_.now() < due) at = std::min(at, due);
         return at;
     }
     void release_memory() {
@@ -285,6 +321,7 @@ private:
     void set_queued(lane which, bool is_queued) {
         if (which == lane::fetch) is_fetch_queued_ = is_queued;
         if (which == lane::send) is_send_queued_ = is_queued;
+        if (which == lane::save && database_) database_->is_queued = is_queued;
     }
     /// A transfer that waits for other groups has not stalled (rule: waiting-is-not-a-timeout).
     void note_queues() {
@@ -320,6 +357,9 @@ private:
     /// None as long as the disk may still hold a log that needs an older snapshot: the newest one
     /// took the place of that log, and this is not durable yet.
     kept_snapshots kept() const {
+        if constexpr (is_hosted)
+            if (database_ && !schedule_.newest().at.index)
+                return {{database_->schedule.synced(), {}}, {}};
         bool const is_stored = schedule_.newest().at.index <= pump_.raft()->stable_index();
         return is_stored ? kept_snapshots{schedule_.newest(), schedule_.older()} : kept_snapshots{};
     }
@@ -338,7 +378,7 @@ private:
         auto const& r = receiver_.wanted();
         snapshot_status now;
         now.newest = schedule_.newest().at.index;
-        now.bytes = schedule_.newest().digest.bytes;
+        now.bytes = state_bytes();
         now.saved = bytes_saved();
         now.from = r ? r->from.id : node_id{};
         now.done = receiver_.done();
@@ -372,6 +412,7 @@ private:
         if (machine_.is_busy() || raft.stable_index() < at) return;
         if (schedule_.begun(machine_.applied_bytes())) callers_.on_begun();
         machine_.pass_point();
+        if constexpr (is_hosted) keep_snapshot();
         if (at <= schedule_.newest().at.index) {
             schedule_.taken(schedule_.newest());  // only marks have come
             return callers_.on_ended(errc::ok, newest_report({}));
@@ -384,13 +425,14 @@ private:
         head.chunk_bytes = chunk_bytes();
         head.payload_bytes = machine_.past().payload_bytes;
         maker_.get_or_make(shelf_, traits.freezes)
-            .begin(std::move(head), pump_.now(), schedule_.newest());
+            .begin(std::move(head), pump_.now(), database_ ? snapshot_id{} : schedule_.newest());
         machine_.rest(maker_->uses_machine());
     }
     void end_snapshot() {
         bool const is_over = maker_->end_job();
         machine_.rest(maker_->uses_machine());
         if (!is_over) return;
+        if constexpr (is_hosted) keep_snapshot();
         auto const now = pump_.now();
         if (auto const bad = maker_->take_failure()) {
             schedule_.failed(now);
@@ -471,7 +513,7 @@ private:
     /// as long as it needs that.
     log_index cut_to() const {
         auto const upto = schedule_.cut_to();
-        return upto <= machine_.applied() ? upto : log_index{};
+        return !database_ && upto <= machine_.applied() ? upto : log_index{};
     }
     void cut_log() {
         pump_.step([&](auto& core, auto& effects) {
@@ -479,10 +521,87 @@ private:
         });
     }
 
+    // ---- a database that takes the place of regular snapshots (rule: sync-precedes-compaction)
+
+    bool is_syncing() const { return is_hosted && database_ && database_->is_syncing; }
+    std::uint64_t state_bytes() const {
+        auto const& newest = schedule_.newest();
+        return database_ && !newest.at.index ? database_->schedule.state_bytes()
+                                             : newest.digest.bytes;
+    }
+    /// A backup asks for its snapshot in one call, and opens it in the next.
+    void keep_snapshot() {
+        if (database_) database_->snapshot_until = pump_.now() + options_.core.election_timeout;
+    }
+    bool begin_sync() {
+        auto const& raft = *pump_.raft();
+        auto const at = machine_.applied();
+        auto& syncs = database_->schedule;
+        // A loaded machine may be committed after this sync, and be older.
+        if (is_saving() || is_due() || receiver_.has_machine() || raft.stable_index() < at ||
+            !syncs.is_due(at, machine_.applied_bytes(), schedule_.newest().at.index))
+            return false;
+        syncs.begun({*raft.state().log.term_at(at), at}, machine_.applied_bytes());
+        return database_->is_syncing = true;
+    }
+    /// Blocks.
+    void run_sync() {
+        database_->failed =
+            call_machine([] { return "synced its database"; },
+                         [this] { database_->state_bytes = machine_.hosted().sync_commits(); });
+        if (!database_->failed && !std::exchange(database_->is_directory_synced, true))
+            database_->failed = guarded(
+                "the file policy", [this] { return Policies::sync_machine_directories(options_); });
+    }
+    /// After a failed sync, a later one would not prove anything (rule: failed-sync-is-final).
+    void end_sync() {
+        database_->is_syncing = false;
+        if (!database_->failed) database_->schedule.ended(database_->state_bytes);
+        else if (is_at_work()) pump_.fail(std::move(database_->failed));
+    }
+    void settle_database() {
+        // Loading it would commit a state that the log may no longer reach.
+        if (auto const& r = receiver_.wanted(); r && r->what.at.index <= machine_.applied())
+            receiver_.settled();
+        auto const members =
+            pump_.step([&](auto& core, auto&) { return core.needs_of_members(pump_.now()); });
+        if (members.wants_snapshot && !schedule_.newest().at.index) save_for_members();
+        compact_to_sync(members);
+        auto& removal_at = database_->removal_at;
+        if (removal_at <= pump_.now()) receiver_.tidy();
+        if (!receiver_.has_unremoved()) removal_at = instant::max();
+        else removal_at = std::min(removal_at, pump_.now() + 3 * options_.core.election_timeout);
+    }
+    void save_for_members() {
+        if (!is_saving()) schedule_.ask();
+        auto const saved = bytes_saved();
+        if (std::exchange(database_->saved_bytes, saved) < saved || database_->is_queued)
+            pump_.step([](auto& core, auto&) { core.note_saving(); });
+    }
+    /// Also gives up the snapshot, once a sync covers it and nobody needs it.
+    void compact_to_sync(core::member_needs const& members) {
+        auto& syncs = database_->schedule;
+        auto const base = pump_.raft()->base().index;
+        bool const is_sent =
+            members.wants_snapshot || (sender_ && !sender_->queue().places().empty());
+        bool const must_leave = syncs.must_leave_members(base, members);
+        if (must_leave) leave_slowest();
+        bool const is_lent =
+            pump_.now() < database_->snapshot_until || (lender_ && !lender_->is_idle());
+        bool const keeps = (is_sent && !must_leave) || is_lent ||
+                           syncs.synced().index < schedule_.newest().at.index;
+        if (!keeps) schedule_.begin({}, {});
+        auto const upto = syncs.take_limit(base, machine_.applied(), members);
+        pump_.step([&](auto& core, auto& effects) {
+            core.machine_synced(upto, bool{schedule_.newest().at.index}, effects);
+        });
+    }
+
     /// The machine that was loaded goes to work, if the core says so. True if it does.
     bool install() {
         auto const* const head = receiver_.loaded();
         if (!head || machine_.is_busy() || (maker_ && maker_->uses_machine())) return false;
+        if (is_syncing()) return false;
         failure bad;
         auto there = decode_configurations<rules_of<Policies>>(head->base.configurations, bad);
         if (bad) return pump_.fail(std::move(bad)), false;
@@ -495,6 +614,8 @@ private:
         if (how == core::installation::replaces) {
             machine_.replace(what.at.index, {era, head->payload_bytes});
             schedule_.replace(what, machine_.applied_bytes());
+            if constexpr (is_hosted)
+                if (database_) database_->schedule.restart();
             tell_success();
             says_.tell(events::snapshot_installed{what.at, from.id});
         }
@@ -510,6 +631,7 @@ private:
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;
     early_compaction early_;
+    core::on_demand<synced_database> database_;  ///< only for a `syncing_machine` on a host
     core::on_demand<snapshot_maker<Policies>> maker_;
     snapshot_receiver<Policies> receiver_;
     core::on_demand<snapshot_sender<Policies>> sender_;

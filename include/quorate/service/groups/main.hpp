@@ -30,6 +30,7 @@ int run_host_program(host_program<Policies> const& program, program_names const&
         auto const code = service::restore_groups_command(offline);
         if (code != 0 || !o.members.empty()) return code;
     }
+    if (program.is_durable) raise_open_files_limit();  // each replica has a database
     auto const place = place_of(o);
     auto const disk_threads = 2 * limits.snapshot_jobs_max + 2;
     return serving_process<served_host<Policies>>{names,        o,       place, log,

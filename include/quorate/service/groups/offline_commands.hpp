@@ -4,6 +4,8 @@
 #define QUORATE_SERVICE_GROUPS_OFFLINE_COMMANDS_HPP
 
 #include <cstdio>
+#include <filesystem>
+#include <initializer_list>
 #include <quorate/backups/group_salvage.hpp>
 #include <quorate/backups/host_restorer.hpp>
 #include <quorate/hosting/group_recovery.hpp>
@@ -123,6 +125,19 @@ int restore_groups_command(offline_host<Policies>& h) {
     return 0;
 }
 
+/// Copies the database of a replica into an empty directory. Throws if that fails.
+template <class Policies>
+void copy_database(host_options<Policies>& o, group_id group, std::string const& to) {
+    namespace fs = std::filesystem;
+    hosting::stopped_log<Policies> log{o};
+    if (auto const f = log.open(open_mode::must_exist)) throw std::runtime_error{f.text};
+    auto const image = log.find(group);
+    if (!image) return;
+    auto const from = codecs::to_path(
+        hosting::replica_directories{o.store.files, o.directory}.machine_of(group, image->store));
+    if (fs::exists(from)) fs::copy(from, codecs::to_path(to), fs::copy_options::recursive);
+}
+
 /// `--salvage`.
 template <class Policies>
 int salvage_group_command(offline_host<Policies>& h) {
@@ -131,11 +146,14 @@ int salvage_group_command(offline_host<Policies>& h) {
     auto const group = h.flags.groups.front();
     auto const next =
         "start this host again, and restore " + o.salvage + " on a new host (doc/repair.md)";
-    return run_salvage(o, h.names, h.maker_of(group), next,
-                       [&](auto& machine, work_progress& progress) {
-                           return backups::salvage_replica(machine, h.options, group, o.salvage,
-                                                           o.skipped_commands, progress);
-                       });
+    auto const make = [&](process_options const& in_scratch) {
+        if (h.program.syncs) service::copy_database(h.options, group, in_scratch.directory);
+        return h.maker_of(group)(in_scratch);
+    };
+    return run_salvage(o, h.names, make, next, [&](auto& machine, work_progress& progress) {
+        return backups::salvage_replica(machine, h.options, group, o.salvage, o.skipped_commands,
+                                        progress);
+    });
 }
 
 }  // namespace quorate::inline v1::service

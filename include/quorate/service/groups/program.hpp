@@ -39,6 +39,7 @@ struct host_program {
     machine_table const& machine;
     backups::state_versions versions;
     bool is_durable;
+    bool syncs;  ///< see `syncing_machine`
     std::function<any_host<Policies>(typename Policies::executor const&, host_options<Policies>,
                                      catalog_options)>
         make_host;
@@ -81,7 +82,7 @@ int serve_groups_with(int argc, char** argv, serve_groups_options<M, Choice> o,
         {std::move(o.name), std::move(o.summary), std::move(o.flags), std::move(o.defaults),
          std::move(o.configure), std::move(o.version), o.tolerates_open_peer_port,
          service::table_of<sessions<M>>(), backups::state_versions::of<sessions<M>>(),
-         durable_machine<sessions<M>>, make_host, make_machine});
+         durable_machine<sessions<M>>, syncing_machine<sessions<M>>, make_host, make_machine});
 }
 
 }  // namespace quorate::inline v1::service

@@ -120,6 +120,10 @@ private:
 /// `run_rehearsal` for a host. Throws what the program's function for state machines throws.
 template <class Policies>
 int rehearse_groups_command(offline_host<Policies>& h) {
+    if (h.program.syncs)
+        return h.fail(
+            "--rehearse: a state machine with sync_commits keeps no old state to replay the log "
+            "from; try this program on a restored backup instead");
     return run_rehearsal<saved_group_results>(
         h.flags.process, h.names, [&](auto const& before, auto& report, auto& now) {
             return host_rehearser<Policies>{h, before, report, now}.run();

@@ -37,6 +37,16 @@ inline std::size_t open_files_limit() {
 #endif
 }
 
+/// Raises that limit as far as the system allows.
+inline void raise_open_files_limit() {
+#ifndef _WIN32
+    ::rlimit files{};
+    if (::getrlimit(RLIMIT_NOFILE, &files) != 0) return;
+    files.rlim_cur = files.rlim_max;
+    ::setrlimit(RLIMIT_NOFILE, &files);
+#endif
+}
+
 /// Sets `bound` to `wish`, or for 0 to as many clients as `all` descriptors allow. If there are
 /// few, clients get half. Returns one line that says what is wrong, or an empty string.
 inline std::string limit_clients(std::size_t wish, std::size_t all, std::size_t reserved,

@@ -1,0 +1,117 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DRIVER_SNAPSHOTS_SYNC_SCHEDULE_HPP
+#define QUORATE_DRIVER_SNAPSHOTS_SYNC_SCHEDULE_HPP
+
+#include <algorithm>
+#include <atomic>
+#include <cstdint>
+#include <quorate/core/compaction.hpp>
+#include <quorate/driver/calls/compaction_need.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/space.hpp>
+#include <quorate/time.hpp>
+#include <quorate/types.hpp>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::driver {
+
+/// Decides when a `syncing_machine` syncs its database, and how far its log is compacted then
+/// (rule: sync-precedes-compaction). Pure.
+///
+/// A member that falls out of the log costs a copy of the whole state. So a leader keeps entries
+/// for silent members until space is short, and for slow ones until it has run out. Every node also
+/// keeps one interval, because it may become the leader.
+class sync_schedule {
+public:
+    /// `log_bytes`: see group_options::snapshot_log_bytes.
+    explicit sync_schedule(std::uint64_t log_bytes) : log_bytes_{log_bytes} {}
+
+    void set_log(log_quota log) {
+        log_ = log;
+        if (log.is_nearly_reached()) ask(compaction_need::soon);
+    }
+    /// The host is short of space.
+    void ask(compaction_need need) { asked_ = std::max(asked_, need); }
+    /// Another machine has replaced the one that was synced.
+    void restart() {
+        synced_ = {};
+        previous_ = {};
+    }
+
+    /// `snapshot` is the index of the node's snapshot, which stays until a sync covers it.
+    bool is_due(log_index applied, std::uint64_t applied_bytes, log_index snapshot) const {
+        if (applied <= synced_.index) return false;
+        return !synced_.index || synced_.index < snapshot || asked_ != compaction_need::none ||
+               interval() <= applied_bytes - counted_;
+    }
+    void begun(log_id applied, std::uint64_t applied_bytes) {
+        syncing_ = applied;
+        counted_ = applied_bytes;
+    }
+    void ended(std::uint64_t state_bytes) {
+        previous_ = std::exchange(synced_, syncing_).index;
+        state_bytes_ = state_bytes;
+        has_just_ended_ = true;
+    }
+
+    /// Whether the log is full although all of it could be compacted but for a member.
+    bool must_leave_members(log_index base, core::member_needs const& members) const {
+        return log_.is_reached() && base < synced_.index &&
+               (members.present <= base || members.wants_snapshot);
+    }
+    /// How far to compact now. A request for space lasts until a sync has ended, or none is needed.
+    log_index take_limit(log_index base, log_index applied, core::member_needs const& members) {
+        auto const need = asked_;
+        if (std::exchange(has_just_ended_, false) || applied <= synced_.index)
+            asked_ = compaction_need::none;
+        if (must_leave_members(base, members)) return synced_.index;
+        if (need == compaction_need::none) return std::min(previous_, members.all);
+        bool const leaves_slow = compaction_need::urgent <= need && 4 * interval() < log_.used;
+        return std::min(synced_.index, leaves_slow ? members.receivers : members.present);
+    }
+
+    /// None before the first sync of this machine.
+    log_id synced() const { return synced_; }
+    /// As the last sync has estimated it.
+    std::uint64_t state_bytes() const { return state_bytes_; }
+
+private:
+    std::uint64_t interval() const { return std::min(log_bytes_, log_.limit / 4); }
+
+    std::uint64_t log_bytes_;
+    log_quota log_;
+    log_id syncing_;
+    log_id synced_;
+    log_index previous_;         ///< of the sync before the last one
+    std::uint64_t counted_ = 0;  ///< the bytes that were applied when the last sync began
+    std::uint64_t state_bytes_ = 0;
+    compaction_need asked_ = compaction_need::none;
+    bool has_just_ended_ = false;
+};
+
+/// What a host's node keeps for a `syncing_machine`.
+struct synced_database {
+    explicit synced_database(std::uint64_t log_bytes) : schedule{log_bytes} {}
+
+    sync_schedule schedule;
+    bool is_syncing = false;  ///< in the lane that also saves snapshots
+    /// These three belong to the job while it runs.
+    std::uint64_t state_bytes = 0;
+    failure failed;
+    bool is_directory_synced = false;
+
+    instant snapshot_until = instant::min();  ///< the snapshot stays at least so long
+    instant removal_at = instant::max();      ///< of old snapshots that were still being read
+    std::uint64_t saved_bytes = 0;            ///< when the progress of a save was last examined
+    std::atomic<bool> is_queued{false};       ///< the job of that lane waits for other groups
+};
+
+}  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
+
+#endif
