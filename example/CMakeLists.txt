@@ -60,6 +60,12 @@ else()
     message(STATUS "sqlite is not built: it needs POSIX and SQLite 3.37 (libsqlite3-dev)")
 endif()
 
+if(QUORATE_ROCKSDB)
+    quorate_program(large_store large_store/server.cpp WITHOUT_BASE
+        LINK quorate::serve_groups quorate_rocksdb)
+    quorate_program(large_store_client large_store/client.cpp LINK quorate::client)
+endif()
+
 if(TARGET quorate_crypt)
     add_library(kv_engine STATIC kv/engine.cpp)
     quorate_compile(kv_engine LINK quorate::service ${tls})
@@ -80,7 +86,7 @@ else()
 endif()
 
 # The programs that tests take from an optimized build (QUORATE_SERVERS_FROM).
-set(servers kv kv_client kv_ctl quoratectl shard_server sqlite stock stock_client)
+set(servers kv kv_client kv_ctl large_store quoratectl shard_server sqlite stock stock_client)
 add_custom_target(servers)
 foreach(name IN LISTS servers)
     if(TARGET ${name})

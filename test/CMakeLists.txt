@@ -165,6 +165,9 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_program(group_client groups/client.cpp LINK quorate::client)
     quorate_check(group_catalog 900 "${here}/groups/catalog.py"
         <shard_server> <quoratectl> <group_client>)
+    quorate_check(serve_groups 600 "${here}/groups/served.py" <shard_server> <quoratectl> <inspect>)
+    quorate_check(large_store 900 "${here}/groups/large_store.py"
+        <large_store> <large_store_client> <quoratectl>)
     quorate_check(group_small_states 600 "${here}/groups/small_states.py" <group_server>)
 
     quorate_check(locks 600 "${here}/locks/run" <locks> <locks_elect> <preloaded>)
@@ -250,6 +253,8 @@ quorate_program(leased_server witness/leased_server.cpp EXCLUDE_FROM_ALL LINK qu
 quorate_program(locks_guard locks/guard.cpp EXCLUDE_FROM_ALL LINK quorate::client)
 quorate_program(newer_shard_server groups/newer_server.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
     LINK quorate::serve_groups)
+quorate_program(serve_groups_sample groups/sample.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
+    LINK quorate::serve_groups_tls)
 quorate_program(openapi_server openapi EXCLUDE_FROM_ALL LINK quorate::serve)
 quorate_program(spec_cores spec/cores.cpp EXCLUDE_FROM_ALL)
 quorate_program(spec_nodes spec/nodes.cpp EXCLUDE_FROM_ALL ${simulating} LINK quorate_sim)

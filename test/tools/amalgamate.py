@@ -30,6 +30,7 @@ UMBRELLA = "quorate.hpp"
 LEFT_OUT = {f"quorate/{name}.hpp" for name in FORMER - {"former_names"}}
 # With one header, each file compiles the service layer.
 LEFT_OUT |= {f"quorate/service/{name}.hpp" for name in ("src", "serve_src", "serve_tls_src")}
+LEFT_OUT |= {f"quorate/service/groups/{name}.hpp" for name in ("src", "tls_src")}
 # These two work where they are included, each time, so their text takes the place of that line.
 IN_PLACE = {"quorate/macros/push.hpp", "quorate/macros/pop.hpp"}
 
@@ -39,7 +40,8 @@ OPTIONAL = {
     "QUORATE_WITH_HOST": parts.headers_of({"host"}),
     "QUORATE_WITH_HOST_VALUES": parts.headers_of({"host_status"}),
     "QUORATE_WITH_SERVICE": parts.headers_of({"client", "service"}),
-    "QUORATE_WITH_SERVE": ["quorate/serve.hpp", "quorate/service/process/serve_main.hpp"],
+    "QUORATE_WITH_SERVE": ["quorate/serve.hpp", "quorate/service/process/serve_main.hpp",
+                           *(h for h in parts.headers_of({"serve_groups"}) if h not in LEFT_OUT)],
     "QUORATE_WITH_HOST_ENGINE": ["quorate/host_src.hpp"],
     "QUORATE_WITH_CLIENT_ENGINE": ["quorate/client_src.hpp"],
 }

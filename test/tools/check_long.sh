@@ -150,6 +150,21 @@ run_groups() { # writes to thousands of groups while their hosts are killed, dra
     check test/groups/levels.py $demo/shard_server $clang/newer_shard_server $demo/quoratectl
 }
 
+start_serve_groups() { test/groups/disk_space.py --help && compiles clang serve_groups_sample; }
+run_serve_groups() { # runs hosts with TLS and custom options, and measures their disk space
+    built demo shard_server quoratectl && built clang inspect serve_groups_sample || return
+    check test/groups/served.py $demo/{shard_server,quoratectl} $clang/quorate_inspect \
+        --sample $clang/serve_groups_sample
+    check test/groups/disk_space.py $demo/{shard_server,quoratectl}
+}
+
+start_large_groups() { test/groups/large_store.py --help; } # CI runs it with 8 MiB
+run_large_groups() { # serves, moves and restores 4 GiB on RocksDB; needs 25 GB of disk
+    built demo large_store large_store_client quoratectl &&
+        check test/groups/large_store.py $demo/{large_store,large_store_client,quoratectl} \
+            --mib 4096 --restore
+}
+
 start_locks() { compiles clang locks_guard; } # CI runs the short form
 run_locks() { # measures when leases end, while leaders are killed and wall clocks jump
     built demo locks locks_elect && built clang locks_guard preloaded &&

@@ -48,6 +48,7 @@ PARTS = {
                     "while_leading.hpp catalog_routes.hpp",
                     "analysis backups client host_status"),
     "hosted": Part("the compiled form of `host`", "host_src.hpp", "host service"),
+    "serve_groups": Part("`serve_groups`", "serve_groups*.hpp service/groups/", "host service"),
     "kits": Part("conformance kits for policies and state machines", "testing/", "node"),
     "simulator": Part("simulated clusters", "sim/", "kits"),
     "fleet": Part("simulated clusters of hosts", "sim/fleet*.hpp", "host simulator"),

@@ -241,13 +241,15 @@ public:
                                    " is more than half of the largest possible term, which "
                                    "elections never reach; look for a faulty node that sent it"}));
         if (bool const removed = raft.is_removed(); removed != board_.now().removed)
-            notice(!removed ? "this node is a member again"
-                   : board_.now().autopilot
-                       ? "this node was removed from its cluster: stop it, or restart it with an "
-                         "empty data directory to join as a spare; if its ID is still a member's, "
-                         "the autopilot readmits it"
-                       : "this node was removed from its cluster: stop it, or add it to the "
-                         "cluster again");
+            if constexpr (!requires { Observer::host_drops_removed; })
+                notice(
+                    !removed ? "this node is a member again"
+                    : board_.now().autopilot
+                        ? "this node was removed from its cluster: stop it, or restart it with an "
+                          "empty data directory to join as a spare; if its ID is still a member's, "
+                          "the autopilot readmits it"
+                        : "this node was removed from its cluster: stop it, or add it to the "
+                          "cluster again");
         if (bool const repairs = raft.is_repairing(); repairs != board_.now().repairs)
             notice(repairs ? "the disk has lost entries of the log, so this node cannot vote until "
                              "it has fetched them from the leader; check the disk"

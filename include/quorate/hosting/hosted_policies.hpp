@@ -38,6 +38,8 @@ struct group_observer {
 
     /// The node logs no notice when its group is exposed; see `exposure_watch`.
     static constexpr bool host_logs_exposure = true;
+    /// Nor when it is removed from its group, because nothing is left for an operator to do.
+    static constexpr bool host_drops_removed = true;
 
     /// The host reports these once, for all its groups.
     template <class Event>

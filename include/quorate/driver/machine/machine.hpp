@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_MACHINE_MACHINE_HPP
 #define QUORATE_DRIVER_MACHINE_MACHINE_HPP
 
+#include <cassert>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -209,7 +210,10 @@ public:
     /// Whether it is a `syncing_machine`.
     bool syncs() const { return call_->sync_commits != nullptr; }
     /// May throw. Precondition: `syncs()`.
-    std::uint64_t sync_commits() { return call_->sync_commits(room_.get()); }
+    std::uint64_t sync_commits() {
+        assert(syncs());
+        return call_->sync_commits(room_.get());
+    }
     /// Destroys the machine. Only the const functions may be called afterwards.
     void destroy() { room_.reset(); }
     failure save(writer& out) { return call_->save(room_.get(), out); }

@@ -135,7 +135,11 @@ void copy_database(host_options<Policies>& o, group_id group, std::string const&
     if (!image) return;
     auto const from = codecs::to_path(
         hosting::replica_directories{o.store.files, o.directory}.machine_of(group, image->store));
-    if (fs::exists(from)) fs::copy(from, codecs::to_path(to), fs::copy_options::recursive);
+    // A machine that ignores its directory would open the original, which the salvage changes.
+    if (!fs::exists(from))
+        throw std::runtime_error{"salvage: there is no database in " + codecs::from_path(from) +
+                                 "; use another host"};
+    fs::copy(from, codecs::to_path(to), fs::copy_options::recursive);
 }
 
 /// `--salvage`.

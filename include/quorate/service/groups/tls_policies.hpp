@@ -15,10 +15,14 @@ struct serve_groups_tls_policies : serve_groups_policies {
     using port_tls = with_tls;
 };
 
+namespace service {
+
 template <>
-struct service::chosen_host_policies<with_tls> {
+struct chosen_host_policies<with_tls> {
     using type = serve_groups_tls_policies;
 };
+
+}  // namespace service
 
 }  // namespace quorate::inline v1
 
