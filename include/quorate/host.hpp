@@ -66,8 +66,8 @@ public:
     host(executor_type const& executor, options o, hosting::machine_maker<Machine> make)
         : engine_{engine_type::make(executor, std::move(o), replica::maker(std::move(make)))} {}
 
-    /// The same with `make(replica_info const&)`, which also gets a directory for a durable machine.
-    /// For such a machine it is called only when a replica starts.
+    /// The same with `make(replica_info const&)`, which also gets a directory for a durable
+    /// machine. For such a machine it is called only when a replica starts.
     template <class Make>
         requires(!std::invocable<Make&, group_id> && std::invocable<Make&, replica_info const&>)
     host(executor_type const& executor, options o, Make make)

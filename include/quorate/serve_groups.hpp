@@ -12,7 +12,8 @@
 #include <type_traits>
 #include <utility>
 
-// The process, for any state machine. A program may compile it in one file (service/groups/src.hpp).
+// The process, for any state machine. A program may compile it in one file
+// (service/groups/src.hpp).
 #ifndef QUORATE_SEPARATE_SERVE_GROUPS
 #include <quorate/service/groups/main.hpp>
 #endif

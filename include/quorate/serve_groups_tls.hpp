@@ -6,7 +6,7 @@
 #include <quorate/serve_groups.hpp>
 #include <quorate/service/groups/tls_policies.hpp>
 
-/// `serve_groups<M, quorate::with_tls>` also has the flags `--client-tls` and `--peer-tls`. It needs
-/// OpenSSL 3: link `quorate::serve_groups_tls`, or else OpenSSL itself.
+/// `serve_groups<M, quorate::with_tls>` also has the flags `--client-tls` and `--peer-tls`. It
+/// needs OpenSSL 3: link `quorate::serve_groups_tls`, or else OpenSSL itself.
 
 #endif

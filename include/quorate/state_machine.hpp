@@ -222,9 +222,9 @@ concept durable_machine = requires(M& m, M const& c, machine_position const& p) 
 ///
 /// `std::uint64_t sync_commits() const` makes all earlier commits of this machine durable, and
 /// returns about the number of bytes that `save` would write. A later start must find this state or
-/// one that was committed after the call, even if a `fresh()` machine was committed before the call.
-/// It runs on the disk executor, after the first commit, and while further commands are applied and
-/// committed. If it throws, the replica stops.
+/// one that was committed after the call, even if a `fresh()` machine was committed before the
+/// call. It runs on the disk executor, after the first commit, and while further commands are
+/// applied and committed. If it throws, the replica stops.
 template <class M>
 concept syncing_machine = durable_machine<M> && requires(M const& m) {
     { m.sync_commits() } -> std::same_as<std::uint64_t>;

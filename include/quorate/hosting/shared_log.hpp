@@ -158,7 +158,8 @@ public:
         remove_directories(group, image->store);
     }
     replica_directories<files_type> const& directories() const { return directories_; }
-    /// Removes a replica's directories once all that is staged is durable. Precondition: no image has this store.
+    /// Removes a replica's directories once all that is staged is durable. Precondition: no image
+    /// has this store.
     void remove_directories(group_id group, incarnation store) {
         if (!is_open_) return;
         directories_.drop(group, store, journal_.last());

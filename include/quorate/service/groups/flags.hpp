@@ -157,8 +157,8 @@ inline std::string refuse_offline_host_flags(host_flags const& f) {
     return "";
 }
 
-/// Checks the flags against each other, and fills in the defaults that depend on others. Returns one
-/// line that says what is wrong, or an empty string.
+/// Checks the flags against each other, and fills in the defaults that depend on others. Returns
+/// one line that says what is wrong, or an empty string.
 inline std::string complete_host_flags(host_flags& f) {
     auto& o = f.process;
     // A start script may pass --restore with a variable that is usually empty.

@@ -32,8 +32,8 @@ struct saved_group_results {
     }
 };
 
-/// Runs a `rehearser` for each group of a host. All calls block, and the arguments must outlive this
-/// object.
+/// Runs a `rehearser` for each group of a host. All calls block, and the arguments must outlive
+/// this object.
 template <class Policies>
 class host_rehearser {
 public:

@@ -34,7 +34,8 @@ Credentials credentials_of(certificate_files const& f, bool between_nodes) {
     return Credentials{{f.certificate, f.key, f.authorities, between_nodes}};
 }
 
-/// Sets what `node_options` and `host_options` have in common. `of_node` has the protocol's options.
+/// Sets what `node_options` and `host_options` have in common. `of_node` has the protocol's
+/// options.
 template <class Options, class NodeOptions>
 void set_common_options(process_options const& o, peer_place const& place, Options& n,
                         NodeOptions& of_node) {

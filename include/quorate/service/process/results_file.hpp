@@ -39,8 +39,8 @@ struct saved_results {
     }
 };
 
-/// The file's body is a `saved_results`, or a type with the same functions and a `magic` of the same
-/// length.
+/// The file's body is a `saved_results`, or a type with the same functions and a `magic` of the
+/// same length.
 struct results_format {
     static constexpr std::uint32_t version = 1;
     /// The magic, the version, the checksum of the body, and its length.
