@@ -151,6 +151,7 @@ struct databases : fleet<default_policies, stored_numbers> {
 
 }  // namespace
 
+// (rule: sync-precedes-compaction)
 BOOST_AUTO_TEST_CASE(the_log_keeps_what_the_database_has_not_synced) {
     databases f{{1}};
     for (int const count : {1, 4, 9}) {
@@ -178,6 +179,7 @@ BOOST_AUTO_TEST_CASE(a_failed_sync_stops_the_replica) {
     BOOST_TEST(f.at(3).find(group)->status().failure.text.ends_with("the disk has failed"));
 }
 
+// (rule: databases-follow-replicas)
 BOOST_AUTO_TEST_CASE(a_database_is_closed_and_deleted_with_its_replica) {
     databases f{{1, 2}};
     auto const old = f.only_directory(2, "/machines");
@@ -236,7 +238,7 @@ BOOST_AUTO_TEST_CASE(a_snapshot_stays_only_while_a_backup_reads_it) {
     {
         auto source = backups::async_take(*node, boost::asio::use_future).get();
         BOOST_REQUIRE(eventually([&] { return !node->status().snapshots.newest; }));
-        f.write_more(20);
+        BOOST_TEST(f.count_at(1) == f.written);
         snapshot_chunk chunk;
         BOOST_TEST(!source.read(0, chunk));
     }
