@@ -70,7 +70,8 @@ else()  # a shell script makes the certificates
     endif()
     set(threaded host/errors.cpp host/groups.cpp host/backups.cpp host/admin_server.cpp
         host/server.cpp)
-    quorate_suite(hosts 600 host EXCEPT ${replaces_new} LINK quorate::hosted quorate::service ${tls}
+    quorate_suite(hosts 600 host EXCEPT ${replaces_new}
+        LINK quorate::catalog quorate::service ${tls}
         ASAN ${threaded} host/lost_groups.cpp TSAN ${threaded})
 endif()
 quorate_program(scripts scripts/runner.cpp)

@@ -126,7 +126,7 @@ function(quorate_program name)
     quorate_compile(${name} ${ARGN})
 endfunction()
 
-foreach(part compiled hosted client service serve serve_tls serve_groups serve_groups_tls)
+foreach(part compiled hosted catalog client service serve serve_tls serve_groups serve_groups_tls)
     quorate_compile(quorate_${part})
 endforeach()
 

@@ -104,6 +104,8 @@ endfunction()
 # The engines of a node and of a host with the default policies, and the client.
 quorate_add_compiled_part(compiled HEADERS quorate/src.hpp SEPARATE COMPILATION)
 quorate_add_compiled_part(hosted HEADERS quorate/host_src.hpp SEPARATE COMPILATION HOST)
+quorate_add_compiled_part(catalog HEADERS quorate/catalog_src.hpp SEPARATE CATALOG
+    LINK quorate::hosted)
 quorate_add_compiled_part(client HEADERS quorate/client_src.hpp SEPARATE CLIENT)
 
 # The ports of server and admin_server, for any policies. Boost.JSON is an archive member of its
@@ -122,7 +124,9 @@ quorate_add_compiled_part(serve_tls HEADERS quorate/service/serve_tls_src.hpp
 
 # The same for serve_groups, with its host and its catalog.
 quorate_add_compiled_part(serve_groups HEADERS quorate/service/groups/src.hpp
+    quorate/service/groups/catalog_src.hpp
     SEPARATE SERVE_GROUPS COMPILATION HOST CATALOG LINK quorate::service)
 quorate_add_compiled_part(serve_groups_tls HEADERS quorate/service/groups/tls_src.hpp
+    quorate/service/groups/tls_catalog_src.hpp
     SEPARATE SERVE_GROUPS COMPILATION HOST CATALOG
     LINK quorate::service $<TARGET_NAME_IF_EXISTS:OpenSSL::SSL>)

@@ -33,7 +33,8 @@ PARTS = {
     "backups": Part("taking and restoring backups", "backups/", "node"),
     "host_status": Part("status and metrics of hosts, which services also report",
                         "hosting/status.hpp hosting/log_figures.hpp hosting/preferred_leader.hpp "
-                        "observers/host_metrics.hpp", "node"),
+                        "hosting/group_set.hpp hosting/placement.hpp observers/host_metrics.hpp",
+                        "node"),
     "host": Part("`host`: many groups in one process",
                  "host.hpp hosting/ */shared.hpp snapshot_stores/lazy_files.hpp backups/*host*.hpp "
                  "backups/take_all.hpp backups/take_all_steps.hpp backups/*group*.hpp",
@@ -42,13 +43,18 @@ PARTS = {
                    "client*.hpp service/client/ service/text/ service/machine/interface.hpp "
                    "service/port/any_tls.hpp service/port/client_stream.hpp "
                    "service/port/tls_functions.hpp service/stream/frames.hpp "
-                   "service/stream/messages.hpp service/stream/read_mode.hpp", "node"),
+                   "service/stream/messages.hpp service/stream/read_mode.hpp", "host_status"),
     "service": Part("`serve`, `server`, `admin_server`, JSON",
                     "service/ serve*.hpp admin_server.hpp json.hpp right.hpp with_tls.hpp "
-                    "while_leading.hpp catalog_routes.hpp",
+                    "while_leading.hpp",
                     "analysis backups client host_status"),
     "hosted": Part("the compiled form of `host`", "host_src.hpp", "host service"),
-    "serve_groups": Part("`serve_groups`", "serve_groups*.hpp service/groups/", "host service"),
+    "catalog": Part("`catalog`: the directory and the autopilot of hosts",
+                    "catalog.hpp catalog_src.hpp cataloging/ observers/catalog_metrics.hpp",
+                    "host"),
+    "serve_groups": Part("`serve_groups`, and the catalog's routes",
+                         "serve_groups*.hpp service/groups/ catalog_routes.hpp service/catalog/",
+                         "catalog service"),
     "kits": Part("conformance kits for policies and state machines", "testing/", "node"),
     "simulator": Part("simulated clusters", "sim/", "kits"),
     "fleet": Part("simulated clusters of hosts", "sim/fleet*.hpp", "host simulator"),

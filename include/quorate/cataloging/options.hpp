@@ -24,7 +24,7 @@ struct catalog_options {
     /// Only `id`, `address` and `witness` count. Empty: the host works without a catalog until it
     /// adopts one, or until a catalog that knows its address calls it.
     std::vector<first_member> hosts{};
-    /// The groups that the first catalog of these hosts creates, once.
+    /// The groups that the first catalog of these hosts creates, unless they have a group already.
     group_set first_groups{};
     /// Where this host runs; see `wanted_member::zone`. Empty: it shares a zone with no other host.
     std::string zone{};

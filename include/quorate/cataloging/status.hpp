@@ -86,7 +86,7 @@ struct catalog_host {
     bool witness = false;
     bool is_full = false;
     bool has_catalog = false;    ///< it is a member of the catalog's own group
-    std::uint64_t replicas = 0;  ///< groups that have it as a member
+    std::uint64_t replicas = 0;  ///< groups that have it as a member, or are moving to it
     std::uint64_t stored = 0;    ///< replicas on its disk, by its last report
     std::uint64_t leaders = 0;
     /// The groups, counting the catalog, that would lose their quorum if it failed now.

@@ -462,6 +462,9 @@ private:
     screening screen_hello(group_id group, replica& r, local_identity const& who) {
         // A session that a joiner begins would let this creator count on it without a claim.
         if (!is_creator(who)) return {.is_postponed = !who.cluster && r.intent.is_creator};
+        if (obeys_catalog())  // (rule: live-before-the-first-entry)
+            return {.refusal = {errc::wrong_cluster,
+                                "these hosts have a catalog; create the group at one of them"}};
         if (r.is_claim_staged) return {.is_postponed = true};
         auto const before = host_.log->pending(group);
         if (auto bad = claim(group, r, who.first_members, {who.self.id, who.address}))

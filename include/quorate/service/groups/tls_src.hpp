@@ -9,29 +9,11 @@
 #include <quorate/service/groups/main.hpp>
 #include <quorate/service/groups/tls_policies.hpp>
 
-#if __has_include(<quorate/cataloging/shell.hpp>)
-#include <quorate/cataloging/shell.hpp>
-#else  // until the catalog's engine is merged
-template <class Policies>
-[[gnu::abi_tag("if_undefined_link_quorate_catalog")]] auto quorate::cataloging::attach(
-    std::shared_ptr<hosting::host_engine<Policies>> const&, catalog_options) -> catalog_handle {
-    catalog_handle none;
-    none.status = [] { return catalog_status{}; };
-    none.submit = [](auto, auto done) {
-        done({.error = {errc::no_configuration, "the hosts have no catalog"}});
-        return [] {};
-    };
-    return none;
-}
-#endif
-
 /// Like src.hpp, for `serve_groups<M, with_tls>` and the CMake target `quorate::serve_groups_tls`.
 namespace quorate::inline v1 {
 
 template class driver::engine<hosting::hosted_policies<serve_groups_tls_policies>>;
 template class hosting::host_engine<serve_groups_tls_policies>;
-template cataloging::catalog_handle cataloging::attach(
-    std::shared_ptr<hosting::host_engine<serve_groups_tls_policies>> const&, catalog_options);
 template int service::serve_groups_main(int, char**,
                                         host_program<serve_groups_tls_policies> const&);
 

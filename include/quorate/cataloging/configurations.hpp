@@ -1,0 +1,107 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CATALOGING_CONFIGURATIONS_HPP
+#define QUORATE_CATALOGING_CONFIGURATIONS_HPP
+
+#include <algorithm>
+#include <optional>
+#include <quorate/cataloging/messages.hpp>
+#include <quorate/cataloging/situation.hpp>
+#include <quorate/membership/configuration.hpp>
+#include <quorate/membership/laws.hpp>
+#include <quorate/membership/plan.hpp>
+#include <quorate/membership/report.hpp>
+#include <quorate/quorums/from_tree.hpp>
+#include <quorate/quorums/renaming.hpp>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1::cataloging {
+
+/// Converts between the configurations of one quorum type, and the catalog's values. Pure.
+template <class Quorum, class Terms>
+struct configurations {
+    using configuration = membership::configuration<Quorum>;
+
+    static quorum_functions functions() { return {&decides, &encode_first}; }
+    static std::optional<configuration> decode(bytes_view payload) {
+        return membership::decode_configuration<Quorum>(payload, Terms::name);
+    }
+    static byte_string bytes_of(Quorum const& q) {
+        writer out;
+        quorums::encode_quorum(out, q);
+        return {out.view().begin(), out.view().end()};
+    }
+
+    /// Fills in the members and the quorum system.
+    static void describe(configuration const& c, replica_report& out) {
+        out.seats.clear();
+        c.for_each_member([&](membership::member const& m) {
+            auto const* const later = c.target ? c.target->find(m.who) : &m;
+            out.seats.push_back({m.who, later ? later->priority : m.priority,
+                                 c.current.is_voter(m.who), is_witness(m.who.store), !later});
+        });
+        out.has_target = c.target.has_value();
+        out.quorum =
+            quorums::is_majority(c.current.quorum) ? byte_string{} : bytes_of(c.current.quorum);
+    }
+
+    /// The membership that an order asks for; nothing if the quorum type cannot express it.
+    static std::optional<wanted_membership<Quorum>> wanted_by(order const& o, Quorum const& now) {
+        std::vector<wanted_member> members;
+        std::vector<node_id> voters;
+        for (auto const& s : o.seats) {
+            auto const id = s.who.id;
+            members.push_back({id, o.addresses.contains(id) ? o.addresses.at(id) : "", s.who.store,
+                               s.priority, s.witness});
+            if (s.votes) voters.push_back(id);
+        }
+        renaming const moved{o.from, o.to};
+        std::optional<Quorum> next{now};
+        if (!std::ranges::is_permutation(voters, now.members()))
+            next = o.from ? renamed(now, {&moved, 1}) : std::nullopt;
+        if (!next && quorums::is_majority(now)) next = quorums::majority_of(voters, now);
+        if (!next) return std::nullopt;
+        return wanted_membership<Quorum>{std::move(members), std::move(*next), o.at};
+    }
+
+private:
+    static std::optional<Quorum> from_bytes(byte_string const& bytes) {
+        reader in{bytes};
+        auto q = quorums::decode_quorum<Quorum>(in);
+        return in.done() ? q : std::nullopt;
+    }
+    static bool decides(byte_string const& quorum, std::vector<node_id> const& ids) {
+        auto const q = from_bytes(quorum);
+        if (!q) return false;
+        auto const up =
+            slots_where(*q, [&](node_id id) { return std::ranges::count(ids, id) != 0; });
+        return commits(*q, up) && elects(*q, up);
+    }
+    static failure encode_first(std::vector<membership::member> members, byte_string const& quorum,
+                                membership::era era, byte_string& out) {
+        std::ranges::sort(members, {}, [](auto const& m) { return m.who.id; });
+        std::vector<node_id> ids;
+        std::vector<first_member> listed;
+        for (auto const& m : members) {
+            ids.push_back(m.who.id);
+            listed.push_back({m.who.id, m.address, m.priority, is_witness(m.who.store)});
+        }
+        auto q = quorum.empty() ? quorums::majority_of<Quorum>(ids) : from_bytes(quorum);
+        if (!q)
+            return {errc::configuration_invalid,
+                    "create: the hosts' quorum type cannot express this system; choose another"};
+        if (auto bad = membership::check_members<Terms>("create", listed, *q)) return bad;
+        configuration c{{std::move(*q), std::move(members)}, std::nullopt};
+        if (era.level != 0) c.era = era;
+        membership::number_members(c);
+        writer payload;
+        membership::encode(payload, c, Terms::name);
+        out.assign(payload.view().begin(), payload.view().end());
+        return {};
+    }
+};
+
+}  // namespace quorate::inline v1::cataloging
+
+#endif

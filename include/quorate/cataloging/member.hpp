@@ -1,0 +1,209 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CATALOGING_MEMBER_HPP
+#define QUORATE_CATALOGING_MEMBER_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <quorate/cataloging/replica_agent.hpp>
+#include <quorate/membership/places.hpp>
+#include <quorate/node/announced_address.hpp>
+#include <string>
+#include <utility>
+
+namespace quorate::inline v1::cataloging {
+
+/// A host as the member of a catalog. It stores which catalog the host obeys, and answers polls
+/// (rule: hosts-obey-one-catalog). Used on the host's strand.
+template <class Policies>
+class member {
+    using formats = configurations<quorum_of<Policies>, typename Policies::terms>;
+
+public:
+    /// The first two arguments must outlive this object.
+    member(hosting::replica_set<Policies>& replicas, catalog_options const& o, intervals times,
+           std::uint64_t session)
+        : replicas_{replicas},
+          host_{replicas.host()},
+          options_{o},
+          times_{times},
+          agent_{replicas, times, session} {}
+
+    failure open() {
+        auto const& stored = host_.log->catalog();
+        if (stored.group &&
+            (!decode_value(stored.binding.view(), bound_) || bound_.catalog.group != stored.group))
+            return {errc::store_version, host_.options.directory +
+                                             ": the record of this host's catalog has an unknown "
+                                             "format; run a newer program"};
+        if (!stored.group)
+            bound_.is_joining = !options_.hosts.empty() && host_.log->groups().empty();
+        show_binding();
+        return {};
+    }
+
+    binding const& bound() const { return bound_; }
+    bool has_catalog() const { return bound_.catalog.uuid || !options_.hosts.empty() || next_; }
+    /// The catalog's leader, if it has called lately.
+    node_id leader() const { return now() < polled_at_ + times_.silence() ? leader_ : node_id{}; }
+    /// Where other hosts reach this one.
+    std::string address() const {
+        auto const& local = host_.over->local_address();
+        for (auto const& h : options_.hosts)
+            if (h.id == host_.options.id && !membership::is_outdated_address(h.address, local))
+                return h.address;
+        return local;
+    }
+    void on_replica(group_id group) { agent_.on_replica(group); }
+    /// See `catalog_hooks::refuse`.
+    failure refuse(group_id group) const {
+        if (agent_.is_suspended(group))
+            return {errc::wrong_cluster,
+                    "the catalog knows another group under this number; keep one with 'quoratectl "
+                    "catalog choose'"};
+        for (auto const& former : (next_ ? *next_ : bound_).catalog.replaces)
+            if (former.second == group)
+                return {errc::wrong_group, "this is the number of a former catalog"};
+        return {};
+    }
+
+    /// Begins to obey another catalog. Without a term, this host creates it.
+    void switch_to(binding next) {
+        next.is_joining = bound_.catalog.uuid ? bound_.is_joining : host_.log->groups().empty();
+        next.hosts.insert(bound_.hosts.begin(), bound_.hosts.end());
+        next_ = std::move(next);
+        leader_ = {};
+        last_poll_ = 0;
+        agent_.change_leader();
+        advance();
+    }
+    /// Continues a switch, or the creation of the catalog.
+    void advance() {
+        if (next_ && is_free(bound_.catalog) && is_free(next_->catalog))
+            save(*std::exchange(next_, {}));
+        if (!next_ && bound_.catalog.uuid && !bound_.leader_term) create_catalog();
+    }
+
+    /// Whether the poll is the newest one of this host's catalog. If so, its orders are carried out.
+    bool obey(node_id from, poll const& p) {
+        if (!next_ && must_switch_to(p)) switch_to({p.catalog, p.id.leader_term});
+        if (next_ || p.id.catalog != bound_.catalog.uuid ||
+            std::pair{p.id.leader_term, p.id.number} <= std::pair{bound_.leader_term, last_poll_})
+            return false;
+        if (p.id.leader_term != bound_.leader_term) agent_.change_leader();
+        leader_ = from;
+        last_poll_ = p.id.number;
+        polled_at_ = now();
+        auto next = bound_;
+        next.leader_term = p.id.leader_term;
+        if (!p.hosts.empty()) next.hosts = p.hosts;
+        // The leader may have judged the disk that this host had before.
+        if (p.has_joined && p.after.session == session_) next.is_joining = false;
+        if (next != bound_) save(std::move(next));
+        agent_.obey(p.orders);
+        return true;
+    }
+    bool is_foreign(poll const& p) const { return !next_ && p.id.catalog != bound_.catalog.uuid; }
+    /// Send it only when the log is durable.
+    report answer(poll const& p) {
+        report r{p.id, facts()};
+        if (p.id.catalog && is_foreign(p)) return r;
+        agent_.fill(p.after, r);
+        session_ = r.after.session;
+        if (!p.wants_peers) return r;
+        r.peers = bound_.hosts;
+        for (auto const& each : bound_.hosts) r.named.push_back(each.first);
+        for (auto const& [id, l] : host_.over->table().all()) {
+            if (l.is_up()) r.named.push_back(id);
+            auto const usable = std::ranges::find_if(l.addresses, is_usable_address);
+            if (usable != l.addresses.end()) r.peers.emplace(id, *usable);
+        }
+        return r;
+    }
+
+private:
+    duration now() const { return host_.over->table().now(); }
+
+    bool must_switch_to(poll const& p) const {
+        auto const& c = p.catalog;
+        if (c.uuid != p.id.catalog || !p.id.leader_term || !hosting::is_usable(c.group))
+            return false;
+        if (c.uuid == bound_.catalog.uuid ||
+            (bound_.catalog.uuid && !c.replaces.contains(bound_.catalog.uuid)))
+            return false;
+        auto const held = agent_.describe(c.group).cluster;
+        return !held || held == c.uuid || held == bound_.catalog.uuid;
+    }
+    /// Deletes any replica under the catalog's number. After the switch, it would have the wrong
+    /// type of state machine.
+    bool is_free(catalog_id const& c) {
+        agent_.erase(
+            {order_kind::erase, c.group, c.uuid, agent_.describe(c.group).store, end_of_group});
+        return !replicas_.view_of(c.group);
+    }
+    void save(binding next) {
+        bound_ = std::move(next);
+        host_.log->save_catalog(
+            {bound_.catalog.group, shared_bytes::copy_of(encode_value(bound_))});
+        show_binding();
+    }
+    void show_binding() {
+        host_.board.hide(bound_.catalog.group);
+        host_.over->exempt(bound_.catalog.group);
+        host_.board.update([&](host_status& s) {
+            s.has_catalog = has_catalog();
+            s.is_joining = bound_.is_joining;
+        });
+    }
+    /// The catalog begins with this host as its only member. It adds others only after this host
+    /// has stored a term, so this cannot happen twice.
+    void create_catalog() {
+        auto const& c = bound_.catalog;
+        auto const self = host_.options.id;
+        replicas_.on_unknown_group(c.group, true);
+        order first{order_kind::seed, c.group, c.uuid, agent_.describe(c.group).store};
+        auto const known = bound_.hosts.find(self);
+        auto const own =
+            known == bound_.hosts.end() || known->second.empty() ? address() : known->second;
+        membership::era const era{c.uuid, host_.catalog->maker.traits->commands.level};
+        if (first.store && !formats::functions().encode_first({{{self, first.store}, own}}, {}, era,
+                                                              first.payload))
+            static_cast<void>(agent_.seed(first));
+    }
+
+    host_facts facts() const {
+        auto const& o = host_.options;
+        auto const announced = host_.board.announced_by(o.id);
+        auto const own = address();
+        return {
+            .store = host_.log->store(),
+            .address = own,
+            .client_address = announcements::complete(announced.client, own),
+            .admin_address = announcements::complete(announced.admin, own),
+            .zone = options_.zone,
+            .level = host_.maker.traits->commands.level,
+            .groups_max = o.groups_max,
+            .is_low = host_.log->space().status().level != disk_level::ample ||
+                      o.live_bytes_max - o.live_bytes_max / 4 <= host_.log->figures().live_bytes,
+            .is_full = disk_level::full <= replicas_.limits().level(),
+            .catalog = (next_ ? *next_ : bound_).catalog,
+            .has_leader = static_cast<bool>(leader())};
+    }
+
+    hosting::replica_set<Policies>& replicas_;
+    typename hosting::replica_set<Policies>::parts const& host_;
+    catalog_options const& options_;
+    intervals times_;
+    replica_agent<Policies> agent_;
+    binding bound_;
+    std::optional<binding> next_;  ///< during a switch
+    node_id leader_;
+    std::uint64_t last_poll_ = 0;
+    std::optional<std::uint64_t> session_;  ///< of its last report
+    duration polled_at_{};
+};
+
+}  // namespace quorate::inline v1::cataloging
+
+#endif

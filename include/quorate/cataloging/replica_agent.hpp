@@ -1,0 +1,284 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CATALOGING_REPLICA_AGENT_HPP
+#define QUORATE_CATALOGING_REPLICA_AGENT_HPP
+
+#include <algorithm>
+#include <bit>
+#include <boost/asio/bind_executor.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <quorate/cataloging/configurations.hpp>
+#include <quorate/cataloging/messages.hpp>
+#include <quorate/cataloging/report_table.hpp>
+#include <quorate/driver/entry_batch.hpp>
+#include <quorate/hosting/replica_set.hpp>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace quorate::inline v1::cataloging {
+
+/// Reports a host's replicas, and carries out orders on them. Used on the host's strand.
+///
+/// An order advances whenever a poll repeats it. Except for a membership change, its progress is
+/// read from the replica, so an order survives the restart of either host.
+template <class Policies>
+class replica_agent {
+    using quorum = quorum_of<Policies>;
+    using formats = configurations<quorum, typename Policies::terms>;
+    using outcome = std::optional<failure>;  ///< nothing while the order runs
+
+public:
+    /// `replicas` must outlive this object.
+    replica_agent(hosting::replica_set<Policies>& replicas, intervals times, std::uint64_t session)
+        : replicas_{replicas}, log_{*replicas.host().log}, times_{times}, table_{session} {}
+
+    void on_replica(group_id group) {
+        if (is_reporting_) stale_.insert(group);
+    }
+    bool is_suspended(group_id group) const {
+        auto const at = suspended_.find(group);
+        auto const image = at == suspended_.end() ? nullptr : log_.image_of(group);
+        return image && image->store == at->second;
+    }
+    /// Another leader gives the orders from now on. Those of the last one that are waiting for a
+    /// node to stop have no effect.
+    void change_leader() {
+        orders_.clear();
+        leader_ = std::make_shared<bool>();
+        old_changes_.insert(old_changes_.end(), changes_.begin(), changes_.end());
+        changes_.clear();
+        forget_finished(old_changes_);
+    }
+
+    /// Advances these orders, and forgets all others.
+    void obey(std::map<std::uint64_t, order> const& all) {
+        std::erase_if(orders_, [&](auto const& each) { return !all.contains(each.first); });
+        forget_finished(changes_);
+        for (auto const& [number, o] : all) {
+            auto& p = orders_[number];
+            if (!p) p = std::make_shared<progress>(progress{now()});
+            if (!p->result) p->result = advance(o, p);
+            if (p->result) table_.put(describe(o.group));
+        }
+    }
+    /// Adds the replicas that have changed. The outcomes come only with their effects.
+    void fill(report_cursor after, report& out) {
+        find_stale();
+        for (std::size_t i = 0; i < report_table::page_size && !stale_.empty(); ++i)
+            table_.put(describe(stale_.extract(stale_.begin()).value()));
+        table_.read(after, out);
+        for (auto const& [number, p] : orders_)
+            if (p->result && !out.has_more) out.outcomes[number] = *p->result;
+        out.has_more = out.has_more || !stale_.empty();
+        forget_finished(old_changes_);
+        out.host.has_old_orders = !old_changes_.empty();
+    }
+
+    replica_report describe(group_id group) const {
+        auto const image = log_.image_of(group);
+        auto const view = replicas_.view_of(group);
+        if (!image || !view) return {group};
+        replica_report r{group, replica_state::busy, image->store,
+                         image->log.contents().identity.cluster};
+        add_configuration(*image, r);
+        if (view->running) add_status(view->running->status(), image->log.bytes(), r);
+        else if (view->has_stopped)
+            r.state = is_suspended(group) ? replica_state::suspended : replica_state::stopped;
+        return r;
+    }
+    /// Whether the replica is gone. Otherwise it begins to delete it, if the order allows that both
+    /// now and after the node has stopped (rule: deletion-needs-proof).
+    outcome erase(order const& o) {
+        auto const r = describe(o.group);
+        if (r.store != o.store || !r.store) return failure{};
+        if (!may_delete(o, r) || (o.at != end_of_group && replicas_.view_of(o.group)->is_invited))
+            return failure{errc::membership_changed,
+                           "its replica may be a member again, so it stays"};
+        interrupt(o.group, [this, o] { return may_delete(o, describe(o.group)); });
+        return std::nullopt;
+    }
+    /// Begins to write the first entry, if the replica still lacks it.
+    failure seed(order const& o) {
+        auto const c = formats::decode(o.payload);
+        member_id const self{replicas_.host().options.id, o.store};
+        if (!c || !c->find(self) || !o.cluster || describe(o.group).store != o.store)
+            return {errc::wrong_identity, "its empty replica is gone"};
+        if (!lacks_first_entry(o)) return {};
+        // No member can be elected in this term, because only those with the entry campaign.
+        ballot const first{Policies::terms::next({}, member_number{1}), self};
+        interrupt(o.group, [this, o, first] {
+            if (lacks_first_entry(o)) write_first_entry(o, first);
+            return false;
+        });
+        return {};
+    }
+
+private:
+    struct progress {
+        duration since{};
+        bool has_begun = false;
+        outcome result{};
+    };
+    using progress_pointer = std::shared_ptr<progress>;
+
+    /// Idle replicas that are looked at in each election timeout, in case one has changed unseen.
+    static constexpr std::size_t idle_per_round = 256;
+
+    duration now() const { return replicas_.host().over->table().now(); }
+    static void forget_finished(std::vector<progress_pointer>& all) {
+        std::erase_if(all, [](auto const& p) { return p->result.has_value(); });
+    }
+
+    // ---- reports
+
+    void find_stale() {
+        if (!std::exchange(is_reporting_, true))
+            for (auto const group : log_.groups()) stale_.insert(stale_.end(), group);
+        if (auto const own = log_.catalog().group) table_.put(describe(own));
+        if (now() < round_at_) return;
+        round_at_ = now() + times_.election;
+        for (auto const group : replicas_.host().over->take_active()) stale_.insert(group);
+        for (std::size_t i = 0; i < idle_per_round && (idle_ = table_.group_after(idle_)); ++i)
+            stale_.insert(idle_);
+    }
+    void add_configuration(hosting::group_image const& image, replica_report& r) const {
+        auto const& stored = image.log.outline().configurations;
+        if (stored.empty()) return;
+        r.configured = stored.back().at;
+        auto const* const old = table_.find(r.group);
+        if (old && old->store == r.store && old->configured == r.configured) {
+            r.seats = old->seats;
+            r.quorum = old->quorum;
+            r.has_target = old->has_target;
+        } else if (auto const c = formats::decode(stored.back().payload.view())) {
+            formats::describe(*c, r);
+        }
+    }
+    static void add_status(node_status const& s, std::uint64_t log_bytes, replica_report& r) {
+        bool const is_current = s.leader && !hosting::is_lagging(s) && !s.repairs;
+        r.state = is_current ? replica_state::current : replica_state::running;
+        r.is_committed = s.configured_at == r.configured.index && s.configured_at <= s.commit;
+        r.has_old_address = hosting::outdated_address(s) != nullptr;
+        if (!s.is_leader() || !s.office_began) return;
+        r.leads = s.term;
+        auto const bytes = s.snapshots.bytes + log_bytes;
+        auto const unit = std::max<std::uint64_t>(std::bit_floor(bytes) / 4, 16U << 10U);
+        r.bytes = (bytes / unit + 1) * unit;
+    }
+
+    // ---- orders
+
+    template <class F>
+    void interrupt(group_id group, F must_drop) {
+        replicas_.interrupt(group, [leader = std::weak_ptr{leader_}, must_drop] {
+            return !leader.expired() && must_drop();
+        });
+    }
+    outcome advance(order const& o, progress_pointer const& p) {
+        if (!hosting::is_usable(o.group))
+            return failure{errc::wrong_group, "the number is reserved"};
+        if (o.what == order_kind::change)
+            return std::exchange(p->has_begun, true) ? outcome{} : change(o, p);
+        if (p->since + times_.call < now())
+            return failure{errc::timed_out,
+                           "its replica has not started, stopped or found a leader in time"};
+        switch (o.what) {
+            case order_kind::prepare: return prepare(o.group, std::exchange(p->has_begun, true));
+            case order_kind::seed: return await_first_commit(o);
+            case order_kind::erase: return erase(o);
+            default: return suspend(o);
+        }
+    }
+    outcome prepare(group_id group, bool has_begun) {
+        auto const view = replicas_.view_of(group);
+        if (view && view->running) return failure{};
+        if (view ? view->has_stopped : has_begun)
+            return failure{errc::wrong_group, "its program declines the group, or cannot start it"};
+        if (view || replicas_.on_unknown_group(group, true)) return std::nullopt;
+        auto const full = hosting::refuse_replica(replicas_.host().options.id, replicas_.limits());
+        return full ? full : failure{errc::not_running, "it is stopping"};
+    }
+    outcome await_first_commit(order const& o) {
+        if (auto bad = seed(o)) return bad;
+        auto const r = describe(o.group);
+        return r.is_committed && r.state == replica_state::current ? outcome{failure{}}
+                                                                   : std::nullopt;
+    }
+    bool lacks_first_entry(order const& o) const {
+        auto const image = log_.image_of(o.group);
+        if (!image || image->store != o.store || image->log.last()) return false;
+        auto const found = image->log.contents();
+        return found.joined != in_repair &&
+               (!found.identity.cluster || found.identity.cluster == o.cluster);
+    }
+    /// The replica may already have voted for a member that got the entry first.
+    void write_first_entry(order const& o, ballot first) {
+        log_.edit(o.group, [&](hosting::journal& journal, hosting::group_image& image) {
+            bytes_view const payload{o.payload};
+            auto const found = image.log.contents();
+            if (!found.identity.cluster) journal.bind_cluster(image, o.cluster);
+            if (found.ballot.term < first.term) journal.save_ballot(image, first);
+            journal.append(image, driver::seal_run({first.term, {1}}, entry_kind::configuration,
+                                                   {&payload, 1}));
+        });
+    }
+    outcome suspend(order const& o) {
+        auto const r = describe(o.group);
+        bool const must_stop = o.what == order_kind::suspend;
+        if (!r.store || r.store != o.store || must_stop == (r.state == replica_state::suspended))
+            return failure{};
+        if (must_stop) suspended_[o.group] = o.store;
+        else suspended_.erase(o.group);
+        interrupt(o.group, [] { return false; });
+        return std::nullopt;
+    }
+    outcome change(order const& o, progress_pointer const& p) {
+        auto const r = describe(o.group);
+        if (!r.leads || r.cluster != o.cluster || r.configured != o.at || r.seats.empty())
+            return failure{errc::membership_changed, "the group's leader or members have changed"};
+        auto const c = formats::decode(
+            log_.image_of(o.group)->log.outline().configurations.back().payload.view());
+        auto wanted = formats::wanted_by(o, c->current.quorum);
+        if (!wanted)
+            return failure{
+                errc::configuration_invalid,
+                "the quorum type has neither renamed nor from_tree; change the members yourself"};
+        changes_.push_back(p);
+        using engine = typename hosting::replica_node<Policies>::engine_type;
+        driver::initiate_request<engine, driver::requests::change<quorum>>{
+            {replicas_.view_of(o.group)->running->engine()}}(
+            boost::asio::bind_executor(replicas_.host().over->strand(),
+                                       [p](error_code ec, change_report const& report) {
+                                           p->result = ec ? failure{static_cast<errc>(ec.value()),
+                                                                    report.text}
+                                                          : failure{};
+                                       }),
+            std::move(*wanted));
+        return std::nullopt;
+    }
+
+    hosting::replica_set<Policies>& replicas_;
+    hosting::shared_log<Policies>& log_;
+    intervals times_;
+
+    report_table table_;
+    std::set<group_id> stale_;  ///< their reports may be out of date
+    group_id idle_;
+    duration round_at_{};
+    bool is_reporting_ = false;  ///< not before the first poll
+
+    std::shared_ptr<bool> leader_ = std::make_shared<bool>();  ///< expires with the orders
+    std::map<std::uint64_t, progress_pointer> orders_;
+    std::vector<progress_pointer> changes_;
+    std::vector<progress_pointer> old_changes_;
+    std::map<group_id, incarnation> suspended_;
+};
+
+}  // namespace quorate::inline v1::cataloging
+
+#endif

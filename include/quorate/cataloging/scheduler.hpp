@@ -1,0 +1,326 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CATALOGING_SCHEDULER_HPP
+#define QUORATE_CATALOGING_SCHEDULER_HPP
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <quorate/cataloging/decision.hpp>
+#include <quorate/cataloging/survey.hpp>
+#include <quorate/cataloging/tally.hpp>
+#include <quorate/membership/configuration_text.hpp>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::cataloging {
+
+/// One line about a membership change. `before` are the present members.
+inline std::string change_text(step const& s, std::vector<seat> const& before) {
+    std::vector<node_id> ids;
+    for (auto const& m : s.planned) ids.push_back(m.who.id);
+    std::ranges::sort(ids);
+    auto const& o = s.what;
+    auto const action =
+        o.from
+            ? codecs::concat({"moving a replica from host ", o.from.value, " to host ", o.to.value})
+        : ids.size() != before.size() ? "changing its hosts to " + membership::ids_text(ids)
+        : o.to                        ? "making a new replica"
+        : o.addresses.empty()         ? "choosing another leader"
+                                      : "updating an address";
+    return action + ", because " + s.why();
+}
+
+/// Decides when each group is examined, and which of the steps that `decide` asks for may run. A
+/// group has one step at a time. The work of each call is bounded, and there is none while nothing
+/// changes. Pure.
+class scheduler {
+public:
+    using order_table = std::map<std::uint64_t, order>;
+
+    /// The arguments must outlive this object. The numbers of its orders follow `last_order`.
+    scheduler(situation& all, survey& seen, intervals times, std::uint64_t last_order)
+        : all_{all}, seen_{seen}, times_{times}, last_order_{last_order} {}
+
+    tally const& sums() const { return sums_; }
+    /// The figures of the moves and deletions.
+    catalog_counts counts() const {
+        auto c = counts_;
+        c.moving = moves_.size();
+        return c;
+    }
+    /// What each membership change in flight does.
+    std::map<group_id, std::string> const& moves() const { return moves_; }
+    /// The groups that have an obstacle, or whose last step has failed.
+    std::set<group_id> const& troubled() const { return troubled_; }
+    /// Precondition: the group is in `troubled()`. The code is set if waiting is unlikely to help.
+    failure trouble_of(group_id group) const {
+        auto const& e = entries_.at(group);
+        if (auto const s = decide(view_of(group, e)); s.kind == step_kind::obstacle)
+            return {s.code, s.why()};
+        return {failures_tolerated < e.failures ? e.error.code : errc::ok, e.error.text};
+    }
+    order_table const& orders_of(node_id id) { return orders_[id]; }
+    /// Whether every group has been examined since the last call of `examine_all`.
+    bool is_complete() const { return passes_due_ == 0; }
+    bool is_working() const {
+        return running_ != 0 || std::ranges::any_of(queues_, [](auto& q) { return !q.empty(); });
+    }
+    /// Whether a step may follow without any news.
+    bool has_plans() const { return !timers_.empty() || wants_pass_ || cursor_; }
+
+    void examine_all() { passes_due_ = cursor_ ? 2 : 1; }
+    void examine(group_range r) {
+        if (groups_per_call < size_of(r)) return examine_all();
+        for (auto n = r.first; n <= r.last; ++n) seen_.changed().insert({n});
+    }
+
+    /// Examines the groups that have changed or are due, and continues the pass over all groups.
+    void advance(duration now) {
+        now_ = now;
+        auto& changed = seen_.changed();
+        for (; !timers_.empty() && timers_.begin()->first <= now; timers_.erase(timers_.begin()))
+            changed.insert(timers_.begin()->second);
+        for (std::size_t i = 0; i < groups_per_call && !changed.empty(); ++i)
+            examine(changed.extract(changed.begin()).value());
+        if (now < pass_at_ && (cursor_ || passes_due_ == 0)) return;
+        if (cursor_ || passes_due_ != 0 || std::exchange(wants_pass_, false)) continue_pass();
+    }
+    /// Starts the orders that the limits allow. Repairs go before improvements.
+    void start_orders(effects& out) {
+        auto const may_move = [&] {
+            return moves_.size() < all_.options.moves_max && copied_at_ <= now_ + burst;
+        };
+        auto const start = [&](group_id g, step s) { start_order(g, std::move(s), out); };
+        for (auto const kind : {step_kind::local, step_kind::repair})
+            if (queue(kind).erase(all_.catalog.group) != 0) take(all_.catalog.group, kind, start);
+        take_while(step_kind::local, start,
+                   [&] { return running_ < moves_.size() + local_steps_max; });
+        take_while(step_kind::repair, start, may_move);
+        if (is_complete() && queue(step_kind::repair).empty())
+            take_while(step_kind::improvement, start, may_move);
+    }
+    /// Appends edits of about `bytes_max`. The caller must commit them before it calls this again.
+    void take_edits(std::vector<edit>& out, std::size_t bytes_max) {
+        std::size_t bytes = 0;
+        auto const add = [&](group_id, step const& s) {
+            bytes += encode_value(s.edits).size();
+            out.insert(out.end(), s.edits.begin(), s.edits.end());
+        };
+        take_while(step_kind::record, add, [&] { return bytes < bytes_max; });
+    }
+
+    void on_outcome(node_id host, std::uint64_t number, failure const& why, effects& out) {
+        auto const found = orders_[host].extract(number);
+        if (!found) return;
+        auto const& o = found.mapped();
+        auto& e = entries_.at(o.group);
+        if (why) note_failure(e, o, host, why);
+        else if (o.what == order_kind::erase) ++counts_.replicas_deleted;
+        if (auto const move = moves_.extract(o.group)) {
+            ++(why ? counts_.moves_failed : counts_.moves_done);
+            if (why) e.error.text = move.mapped() + ": " + e.error.text;
+            if (why) out.lines.push_back({name_of(o.group) + "failed in " + e.error.text, true});
+            e.changed_at = now_;
+        }
+        if (--e.orders == 0) --running_;
+        seen_.changed().insert(o.group);
+    }
+    /// The orders may still take effect, which the reports will show.
+    void abandon_orders(node_id host, effects& out) {
+        for (auto const& open = orders_[host]; !open.empty();)
+            on_outcome(host, open.begin()->first, {errc::outcome_unknown, "it stopped responding"},
+                       out);
+    }
+
+private:
+    static constexpr std::size_t groups_per_call = 1024;
+    static constexpr std::size_t local_steps_max = 512;
+    static constexpr std::uint32_t failures_tolerated = 1;
+    static constexpr duration burst = std::chrono::seconds{1};
+
+    struct entry {
+        group_share share{};
+        std::vector<seat> planned{};
+        log_id configured{};
+        duration changed_at{};
+        std::optional<duration> stopped_at{};
+        duration retry_at{};
+        duration timer{};  ///< its key in `timers_`
+        failure error{};
+        node_id avoided{};
+        std::uint32_t failures = 0;  ///< since it last needed no step
+        std::uint32_t orders = 0;    ///< without an outcome
+    };
+
+    std::set<group_id>& queue(step_kind kind) { return queues_.at(static_cast<std::size_t>(kind)); }
+    std::string name_of(group_id g) const {
+        return g == all_.catalog.group ? "the catalog: "
+                                       : codecs::concat({"group ", g.value, ": "});
+    }
+    group_view view_of(group_id group, entry const& e) const {
+        group_view g{all_, group, seen_.replicas_of(group)};
+        add_history(g, e);
+        return g;
+    }
+    void add_history(group_view& g, entry const& e) const {
+        g.avoided = e.avoided;
+        g.is_quiet = e.changed_at + all_.options.stable_after <= now_;
+        g.is_long_stopped = e.stopped_at && *e.stopped_at + all_.options.dead_after <= now_;
+    }
+
+    void continue_pass() {
+        pass_at_ = now_ + times_.heartbeat / 2;
+        for (std::size_t i = 0; i < groups_per_call; ++i) {
+            cursor_ = group_after(cursor_);
+            if (!cursor_) break;
+            examine(cursor_);
+        }
+        if (cursor_) return;
+        if (passes_due_ != 0) --passes_due_;
+        pass_at_ = now_ + times_.election;
+    }
+    group_id group_after(group_id after) const {
+        auto next = all_.known.groups.next(after);
+        auto const consider = [&](auto const& table) {
+            auto const at = table.upper_bound(after);
+            if (at != table.end() && (!next || at->first < next)) next = at->first;
+        };
+        consider(entries_);
+        consider(seen_.groups());
+        consider(all_.known.first_entries);
+        return next;
+    }
+
+    /// Updates the group's figures and queues. Returns the step that it could begin now.
+    step examine(group_id group) {
+        auto& e = entries_[group];
+        group_view g{all_, group, seen_.replicas_of(group)};
+        update_history(g, e);
+        add_history(g, e);
+        count(g, e);
+        auto next = e.orders == 0 ? decide(g) : step{};
+        bool const is_done = e.orders == 0 && !next.is_possible() && g.is_quiet;
+        if (is_done) {
+            e.error = {};
+            e.failures = 0;
+            e.avoided = {};
+        }
+        if (next.kind == step_kind::obstacle || e.error) troubled_.insert(group);
+        else troubled_.erase(group);
+        if (next.kind != step_kind::record && now_ < e.retry_at) next = {};
+        for (auto& q : queues_) q.erase(group);
+        if (next.is_possible()) queue(next.kind).insert(group);
+        set_timer(group, e);
+        if (is_done && g.replicas.empty() && (!g.record || g.is(group_state::destroyed)))
+            entries_.erase(group);
+        return next;
+    }
+    void update_history(group_view const& g, entry& e) {
+        if (g.guide && std::exchange(e.configured, g.guide->configured) != g.guide->configured)
+            e.changed_at = now_;
+        if (std::ranges::count(g.replicas, replica_state::stopped, &seen_replica::state) == 0)
+            e.stopped_at.reset();
+        else if (!e.stopped_at) e.stopped_at = now_;
+        // After a change, the reports may still show the old members for a moment.
+        bool const is_reported = g.guide && (g.leader || e.changed_at + times_.silence() <= now_);
+        if (e.orders == 0 && (is_reported || g.is(group_state::destroyed) || now_ < e.retry_at))
+            e.planned.clear();
+    }
+    /// When the loads change, other groups may be worth moving, or find room.
+    void count(group_view const& g, entry& e) {
+        auto now = share_of(g, e.planned);
+        auto const load = [](auto const& h) {
+            return std::tuple{h.id, h.is_planned, h.is_preferred};
+        };
+        if (!std::ranges::equal(now.hosts, e.share.hosts, {}, load, load)) wants_pass_ = true;
+        sums_.replace(e.share, std::move(now), all_);
+    }
+    void set_timer(group_id group, entry& e) {
+        auto const& o = all_.options;
+        timers_.erase({std::exchange(e.timer, duration::max()), group});
+        for (auto const at : {e.retry_at, e.changed_at + o.stable_after,
+                              e.stopped_at ? *e.stopped_at + o.dead_after : now_})
+            if (now_ < at) e.timer = std::min(e.timer, at);
+        if (e.timer != duration::max()) timers_.emplace(e.timer, group);
+    }
+
+    /// The step is decided again, because the steps before it have changed the loads.
+    template <class Begin>
+    void take(group_id group, step_kind kind, Begin begin) {
+        auto next = examine(group);
+        if (next.kind != kind) return;
+        queue(kind).erase(group);
+        if (auto& e = entries_.at(group); !next.planned.empty()) {
+            e.planned = next.planned;
+            count(view_of(group, e), e);
+        }
+        begin(group, std::move(next));
+    }
+    template <class Begin, class Condition>
+    void take_while(step_kind kind, Begin begin, Condition has_room) {
+        for (std::size_t i = 0; i < groups_per_call && !queue(kind).empty() && has_room(); ++i)
+            take(*queue(kind).begin(), kind, begin);
+    }
+    void start_order(group_id group, step s, effects& out) {
+        auto& e = entries_.at(group);
+        ++running_;
+        e.orders = static_cast<std::uint32_t>(s.hosts.size());
+        for (auto const host : s.hosts) orders_[host][++last_order_] = s.what;
+        if (s.kind == step_kind::local) return;
+        moves_[group] = change_text(s, view_of(group, e).leader->seats);
+        out.lines.push_back({name_of(group) + moves_[group]});
+        std::chrono::duration<double> const takes{std::min(
+            static_cast<double>(s.bytes) / static_cast<double>(all_.options.move_bytes_per_second),
+            1e6)};
+        copied_at_ = std::max(copied_at_, now_) + std::chrono::duration_cast<duration>(takes);
+    }
+    void note_failure(entry& e, order const& o, node_id host, failure const& why) const {
+        e.error = {why.code,
+                   codecs::concat({"host ", host.value, ": ", transports::printable(why.text)})};
+        if (e.retry_at <= now_)
+            e.retry_at = now_ + (1U << std::min(e.failures++, 6U)) * times_.election;
+        bool const blames_target = why.code == errc::node_not_found ||
+                                   why.code == errc::catch_up_failed || why.code == errc::host_full;
+        if (o.what == order_kind::prepare) e.avoided = host;
+        else if (blames_target) e.avoided = o.to;
+    }
+
+    situation& all_;
+    survey& seen_;
+    intervals times_;
+    duration now_{};
+    std::map<group_id, entry> entries_;
+    tally sums_;
+    catalog_counts counts_;
+    std::set<group_id> troubled_;
+
+    std::set<std::pair<duration, group_id>> timers_;
+    group_id cursor_;  ///< the last group that the current pass has examined; none between passes
+    duration pass_at_{};
+    int passes_due_ = 1;
+    bool wants_pass_ = false;
+
+    std::array<std::set<group_id>, static_cast<std::size_t>(step_kind::none)> queues_;
+    std::map<node_id, order_table> orders_;
+    std::map<group_id, std::string> moves_;
+    std::uint64_t last_order_;
+    std::size_t running_ = 0;  ///< groups that have an order
+    duration copied_at_{};     ///< when the moves so far are paid for, at the allowed rate
+};
+
+}  // namespace quorate::inline v1::cataloging
+
+#include <quorate/macros/pop.hpp>
+
+#endif

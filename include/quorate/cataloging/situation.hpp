@@ -1,0 +1,206 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CATALOGING_SITUATION_HPP
+#define QUORATE_CATALOGING_SITUATION_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <quorate/cataloging/messages.hpp>
+#include <quorate/cataloging/survey.hpp>
+#include <quorate/hosting/placement.hpp>
+#include <quorate/membership/era.hpp>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+/// The input and the result of the decisions about a group.
+namespace quorate::inline v1::cataloging {
+
+/// What the catalog needs of the hosts' quorum type. An empty `quorum` is a majority of the voters.
+struct quorum_functions {
+    /// Whether these members can commit and elect. Precondition: `quorum` is not empty.
+    bool (*decides)(byte_string const& quorum, std::vector<node_id> const&) = nullptr;
+    /// Encodes a group's first configuration, or says why it is not lawful.
+    failure (*encode_first)(std::vector<membership::member>, byte_string const& quorum,
+                            membership::era, byte_string& out) = nullptr;
+};
+
+/// What placement depends on, of one host, besides its load.
+struct host_condition {
+    host_record record{};
+    host_health health = host_health::silent;
+    std::uint32_t groups_max = 0;
+    bool is_admitted = false;  ///< the catalog has a record of it
+    bool is_low = false;
+    bool is_full = false;
+    bool is_long_full = false;  ///< for `dead_after`
+    friend bool operator==(host_condition const&, host_condition const&) = default;
+
+    bool responds() const { return health <= host_health::starting; }
+    bool witness() const { return is_witness(record.store); }
+    bool is_active() const { return is_admitted && record.state == host_state::active; }
+    bool is_lost() const {
+        return health == host_health::dead || (!responds() && record.state == host_state::gone);
+    }
+};
+
+struct host_view : host_condition {
+    // These two count the changes in flight as done.
+    std::uint64_t replicas = 0;
+    std::uint64_t preferred = 0;  ///< groups whose leadership returns to it
+
+    hosting::candidate as_candidate(node_id id) const {
+        return {id, replicas, record.zone, witness()};
+    }
+};
+
+/// What the decisions about all groups share.
+struct situation {
+    catalog_options options{};
+    quorum_functions quorums{};
+    catalog_id catalog{};
+    records known{};
+    std::map<node_id, host_view> hosts{};
+    bool is_halted = false;  ///< (rule: silence-halts-placement)
+    bool is_calm = false;    ///< every host is working or lost
+
+    host_view const& host(node_id id) const {
+        static host_view const unknown;
+        auto const at = hosts.find(id);
+        return at == hosts.end() ? unknown : at->second;
+    }
+};
+
+enum class seat_health : std::uint8_t {
+    working,
+    lagging,  ///< or starting, or without a leader
+    silent,   ///< or stopped, and it may still return
+    missing,  ///< its host lacks this store
+    failed,
+};
+
+/// One number, as the records and the reports show it. Refers to both.
+struct group_view {
+    group_view(situation const& s, group_id g, std::span<seen_replica const> reported)
+        : all{s}, group{g}, replicas{reported} {
+        if (is_catalog())
+            record = {group_state::live, group_record::base_of(g, s.catalog.uuid),
+                      s.options.catalog_replicas, true};
+        else if (auto const* const r = s.known.groups.find(g)) record = *r;
+        if (!is(group_state::live)) return;
+        uuid = record->uuid_of(g);
+        for (auto const& r : replicas) {
+            if (r.cluster != uuid) continue;
+            if (!r.seats.empty() && (!guide || guide->configured < r.configured)) guide = &r;
+            if (r.leads && responds(r) && (!leader || leader->leads < r.leads)) leader = &r;
+        }
+        if (leader && (leader->seats.empty() || leader->horizon() < guide->configured))
+            leader = nullptr;
+        if (leader) guide = leader;
+    }
+
+    bool is(group_state state) const { return record && record->state == state; }
+    bool is_catalog() const { return group == all.catalog.group; }
+    bool responds(seen_replica const& r) const { return all.host(r.host).responds(); }
+    /// Whether it belongs to a group of this number that the catalog does not know.
+    bool is_unknown(seen_replica const& r) const {
+        return r.cluster && r.cluster != uuid && !all.known.has_ended(group, r.cluster);
+    }
+    /// Precondition: it has a record.
+    std::size_t wanted_voters() const {
+        return record->replicas != 0 ? record->replicas : all.options.replicas;
+    }
+    seen_replica const* on(node_id id) const {
+        auto const at = std::ranges::find(replicas, id, &seen_replica::host);
+        return at == replicas.end() ? nullptr : &*at;
+    }
+    /// That host's replica, if it is empty and can be made a member.
+    seen_replica const* empty_on(node_id id) const {
+        auto const* const r = on(id);
+        return r && !r->cluster && r->state == replica_state::running && responds(*r) ? r : nullptr;
+    }
+    bool has_room(node_id id) const {
+        auto const& h = all.host(id);
+        return is_catalog() || on(id) || (!h.is_full && h.replicas < h.groups_max);
+    }
+
+    seat_health health_of(seat const& s) const {
+        auto const& h = all.host(s.who.id);
+        auto const* const r = on(s.who.id);
+        if (!h.responds()) return h.is_lost() ? seat_health::failed : seat_health::silent;
+        if (!r || r->store != s.who.store) return seat_health::missing;
+        if (replica_state::stopped <= r->state)
+            return is_long_stopped ? seat_health::failed : seat_health::silent;
+        if (h.is_full && !is_catalog())
+            return h.is_long_full ? seat_health::failed : seat_health::lagging;
+        return r->state == replica_state::current ? seat_health::working : seat_health::lagging;
+    }
+    /// Whether the members for which `is_up(seat const&)` holds are a quorum.
+    template <class Predicate>
+    bool decides(std::vector<seat> const& seats, byte_string const& quorum, Predicate is_up) const {
+        std::vector<node_id> up;
+        for (auto const& s : seats)
+            if (s.votes && is_up(s)) up.push_back(s.who.id);
+        return quorum.empty() ? voters_in(seats) < 2 * up.size() : all.quorums.decides(quorum, up);
+    }
+    static std::size_t voters_in(std::vector<seat> const& seats) {
+        return static_cast<std::size_t>(std::ranges::count_if(seats, &seat::votes));
+    }
+
+    situation const& all;
+    group_id group;
+    std::span<seen_replica const> replicas;
+    std::optional<group_record> record;
+    cluster_id uuid;                       ///< none unless it is live
+    seen_replica const* leader = nullptr;  ///< null unless its report may be up to date
+    seen_replica const* guide = nullptr;   ///< the leader, or else the newest configuration
+
+    node_id avoided;               ///< the last attempt with this host has failed
+    bool is_quiet = true;          ///< its configuration has not changed for `stable_after`
+    bool is_long_stopped = false;  ///< a replica has been stopped for `dead_after`
+};
+
+/// Steps of one kind wait in one queue, and share a limit.
+enum class step_kind : std::uint8_t {
+    record,       ///< the catalog commits `edits`
+    local,        ///< hosts act on their own replicas
+    repair,       ///< a membership change that a group needs
+    improvement,  ///< one that only spreads the load
+    none,
+    obstacle,  ///< something should be done, and cannot
+};
+
+/// What to do next about one group.
+struct step {
+    step_kind kind = step_kind::none;
+    /// If there is a `subject`, the reason is a sentence that begins with that host's name.
+    node_id subject{};
+    char const* reason = "";
+    errc code = errc::ok;  ///< of an obstacle that ends the wait of a creation
+
+    std::vector<node_id> hosts{};  ///< that get the order
+    order what{};
+    std::vector<edit> edits{};
+    std::vector<seat> planned{};  ///< the members afterwards; empty if they stay
+    std::uint64_t bytes = 0;      ///< that it copies
+
+    explicit operator bool() const { return kind != step_kind::none; }
+    bool is_possible() const { return kind < step_kind::none; }
+    std::string why() const {
+        return subject ? codecs::concat({"host ", subject.value, " ", reason}) : reason;
+    }
+    static step local(std::vector<node_id> at, order o) {
+        return {.kind = step_kind::local, .hosts = std::move(at), .what = std::move(o)};
+    }
+    static step record(std::vector<edit> all) {
+        return {.kind = step_kind::record, .edits = std::move(all)};
+    }
+};
+
+}  // namespace quorate::inline v1::cataloging
+
+#endif
