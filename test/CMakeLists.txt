@@ -37,6 +37,7 @@ quorate_unit(network unit/example_kv unit/example_quoratectl unit/json.cpp unit/
     unit/transports)
 quorate_unit(quorums unit/analysis unit/bench unit/example_witness unit/quorums)
 quorate_unit(kits unit/testing)
+quorate_unit(autopilots unit/cataloging unit/piloting)
 quorate_unit(node_engines node/instantiation.cpp node/leases.cpp node/quorum_systems.cpp
     node/released.cpp node/rolling.cpp node/slow_snapshots.cpp)
 if(QUORATE_TESTS_BY_FOLDER)  # the simulated engines share most of their code
@@ -69,7 +70,7 @@ else()  # a shell script makes the certificates
         set(replaces_new host/memory.cpp)
     endif()
     set(threaded host/errors.cpp host/groups.cpp host/backups.cpp host/admin_server.cpp
-        host/server.cpp)
+        host/server.cpp host/catalog.cpp)
     quorate_suite(hosts 600 host EXCEPT ${replaces_new}
         LINK quorate::catalog quorate::service ${tls}
         ASAN ${threaded} host/lost_groups.cpp TSAN ${threaded})
@@ -162,6 +163,7 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(group_faults 1200 "${here}/groups/faults.py" <group_server>)
     quorate_check(group_operation 1200 "${here}/groups/operation.py" <shard_server> <quoratectl>)
     quorate_check(group_recovery 600 "${here}/groups/recovery.py" <shard_server> <quoratectl>)
+    quorate_check(group_repair 900 "${here}/groups/repair.py" <shard_server> <quoratectl>)
     quorate_check(group_leaders 600 "${here}/groups/leaders.py" <shard_server> <quoratectl>)
     quorate_program(group_client groups/client.cpp LINK quorate::client)
     quorate_check(group_catalog 900 "${here}/groups/catalog.py"

@@ -158,6 +158,14 @@ run_serve_groups() { # runs hosts with TLS and custom options, and measures thei
     check test/groups/disk_space.py $demo/{shard_server,quoratectl}
 }
 
+start_placement() { test/groups/repair.py --help; } # CI runs it with 150 groups
+run_placement() { # lets hosts repair 3,000 groups under load, and measures 100,000 idle ones
+    local run=(test/groups/repair.py "$demo/shard_server" "$demo/quoratectl" --stable-after 10)
+    built demo shard_server quoratectl || return
+    check "${run[@]}" --dead-after 300 --groups 3000
+    check "${run[@]}" --dead-after 300 --groups 100000 --idle 120
+}
+
 start_large_groups() { test/groups/large_store.py --help; } # CI runs it with 8 MiB
 run_large_groups() { # serves, moves and restores 4 GiB on RocksDB; needs 25 GB of disk
     built demo large_store large_store_client quoratectl &&

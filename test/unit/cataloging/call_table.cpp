@@ -1,0 +1,43 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <quorate/cataloging/call_table.hpp>
+#include "scene.hpp"
+
+BOOST_AUTO_TEST_SUITE(cataloging_call_table)
+
+using namespace catalog_test;
+
+struct caller {
+    call_table calls{times};
+    cataloging::effects out;
+    verb sent_at(duration now) {
+        out = {};
+        BOOST_TEST(calls.advance(now, {1}, out).empty());
+        return std::get<call>(out.messages.at(0).second).what.what;
+    }
+};
+
+BOOST_FIXTURE_TEST_CASE(only_a_request_that_was_sent_has_an_unknown_outcome, caller) {
+    calls.add(1, {verb::pause}, 0s, false, {}, out);
+    calls.add(2, {verb::pause}, 0s, false, {1}, out);
+    calls.add(3, {verb::pause}, 0s, true, {1}, out);
+    auto const ended = calls.advance(10s, {}, out);
+    BOOST_REQUIRE(ended.size() == 2);
+    BOOST_TEST((ended[0].second.error.code == errc::no_leader));
+    BOOST_TEST((ended[1].second.error.code == errc::outcome_unknown));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_creation_that_a_rebuilt_catalog_has_forgotten_is_sent_again, caller) {
+    calls.add(1, {.what = verb::create, .groups = {{1, 2}}, .waits = true}, 0s, false, {}, out);
+    for (unsigned const live : {1U, 2U}) {
+        auto const now = live * 3s;
+        BOOST_TEST((sent_at(now) == verb::create));
+        BOOST_TEST(!calls.on_answer({1}, {1, verb::create}, now));
+        BOOST_TEST((sent_at(now + 1s) == verb::progress));
+        BOOST_TEST(calls.on_answer({1}, {1, verb::progress, {.changed = live}}, now).has_value() ==
+                   (live == 2));
+    }
+}
+
+BOOST_AUTO_TEST_SUITE_END()

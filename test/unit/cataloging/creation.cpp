@@ -1,0 +1,55 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <quorate/cataloging/creation.hpp>
+#include "scene.hpp"
+
+BOOST_AUTO_TEST_SUITE(cataloging_creation)
+
+using namespace catalog_test;
+
+// (rule: live-before-the-first-entry)
+BOOST_AUTO_TEST_CASE(the_first_entry_follows_the_commit_of_the_empty_stores) {
+    scene s{"aabc", {}};
+    s.host(1).replicas = s.host(2).preferred = s.host(4).preferred = 5;
+    BOOST_TEST(s.planned() == (ids{2, 3, 4}));
+    s.add(2);
+    s.add(3);
+    s.add(4).state = replica_state::busy;
+    BOOST_TEST(s.orders(order_kind::prepare, 4));
+    s.on(4).state = replica_state::running;
+    BOOST_REQUIRE(s.next().kind == step_kind::record);
+    s.commit(s.next().edits);
+    BOOST_REQUIRE(s.orders(order_kind::seed, 3));
+    auto const first = s.next().what;
+    auto const c = formats::decode(first.payload).value();
+    BOOST_TEST((c.era.cluster == scene::uuid()));
+    for (auto const& r : s.replicas) BOOST_TEST(c.is_voter({r.host, r.store}));
+
+    s.wipe(3);
+    s.add(3).store.low = 999;
+    BOOST_TEST(!s.orders(order_kind::seed, 3));
+    BOOST_TEST((s.next().what.payload == first.payload));
+}
+
+BOOST_AUTO_TEST_CASE(a_minority_of_the_hosts_may_be_down) {
+    scene s{"---", {}};
+    s.host(3).health = host_health::silent;
+    s.add(1);
+    s.add(2);
+    BOOST_TEST((s.next().kind == step_kind::record));
+    BOOST_TEST(s.planned() == (ids{1, 2, 3}));
+    s.host(2).health = host_health::silent;
+    BOOST_TEST((s.next().kind == step_kind::obstacle));
+}
+
+BOOST_AUTO_TEST_CASE(a_witness_takes_only_the_place_of_a_server_that_does_not_exist) {
+    BOOST_TEST(scene("w--", {}).planned() == (ids{1, 2, 3}));
+    BOOST_TEST(scene("ww-", {}).planned() == (ids{3}));
+    scene s{"w---", {}};
+    BOOST_TEST(s.planned() == (ids{2, 3, 4}));
+    s.host(4).is_full = true;
+    BOOST_TEST((s.next().code == errc::host_full));
+}
+
+BOOST_AUTO_TEST_SUITE_END()

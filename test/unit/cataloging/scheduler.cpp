@@ -1,0 +1,64 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <quorate/cataloging/scheduler.hpp>
+#include "scene.hpp"
+
+BOOST_AUTO_TEST_SUITE(cataloging_scheduler)
+
+using namespace catalog_test;
+
+/// Ten groups of 1 MiB have a replica on the dead host 3.
+struct repairs : scene {
+    repairs() : scene{"----"} {
+        all.known.groups.assign({{1, 10}, {group_state::live, base}});
+        host(3).health = host_health::dead;
+        for (auto r : replicas)
+            for (std::uint64_t g = 1; g <= 10; ++g) {
+                r.group = {g};
+                r.cluster.low = base.low + g;
+                r.bytes = 1U << 20U;
+                answer_poll(seen, r.host.value, {.replicas = {r}});
+            }
+    }
+    std::size_t moves_at(duration now) {
+        work.advance(now);
+        work.start_orders(out);
+        return work.moves().size();
+    }
+    void fail_all() {
+        for (auto const& each : scheduler::order_table{work.orders_of({1})})
+            work.on_outcome({1}, each.first, {errc::catch_up_failed, "too slow"}, out);
+    }
+    survey seen{times, {}};
+    scheduler work{all, seen, times, 0};
+    cataloging::effects out;
+};
+
+BOOST_FIXTURE_TEST_CASE(moves_in_flight_are_limited, repairs) {
+    all.options.moves_max = 4;
+    BOOST_TEST(moves_at(0s) == 4U);
+    BOOST_TEST(moves_at(1h) == 4U);
+    BOOST_TEST(out.lines.at(0).text ==
+               "group 1: moving a replica from host 3 to host 4, because host 3 is dead");
+}
+
+BOOST_FIXTURE_TEST_CASE(moves_keep_to_the_bandwidth, repairs) {
+    all.options.move_bytes_per_second = 1U << 19U;
+    for (unsigned n = 0; n < 5; ++n) BOOST_TEST(moves_at(n * 2s) == n + 1);
+}
+
+BOOST_FIXTURE_TEST_CASE(each_failure_doubles_the_pause, repairs) {
+    duration now = 1min;
+    moves_at(now);
+    for (auto const pause : {1s, 2s, 4s}) {
+        fail_all();
+        BOOST_TEST(moves_at((now += pause) - 1ms) == 0U);
+        BOOST_TEST(work.trouble_of(seven).text.ends_with("too slow"));
+        BOOST_TEST(moves_at(now) == 10U);
+    }
+}
+
+BOOST_AUTO_TEST_SUITE_END()
