@@ -102,6 +102,7 @@ endforeach()
 quorate_program(counter counter WITHOUT_BASE LINK quorate::compiled)  # links as a user's does
 quorate_program(live_counter live_counter LINK quorate::compiled quorate::service)
 quorate_program(shards shards/shards.cpp LINK quorate::hosted)
+quorate_program(shard_catalog shards/catalog.cpp LINK quorate::catalog)
 quorate_program(own_quorum own_quorum)
 quorate_program(tls_cluster tls_cluster LINK OpenSSL::SSL)
 quorate_program(check_history check_history)

@@ -202,6 +202,8 @@ quorate_check(billing 60 <billing> SAYS "200 orders and 200 bills, no duplicates
 quorate_check(grow 60 <grow> SAYS "node 3 is a voter, lags by [0-9]+\nadded 7: [^\n]*, now 12")
 quorate_check(own_quorum 60 <own_quorum> SAYS "now 5")
 quorate_check(shards 300 <shards> SAYS "all 100 rows are there.*dropped the table.*all 125 rows")
+quorate_check(shard_catalog 120 <shard_catalog> "${CMAKE_CURRENT_BINARY_DIR}/shard_catalog"
+    SAYS "wrote to one of the groups 1-100")
 quorate_check(threads 120 <threads> SAYS "read back: 3 bytes and hello")
 quorate_check(counter_first 60 <counter> "${CMAKE_CURRENT_BINARY_DIR}/counter")
 quorate_check(counter_second 60 <counter> "${CMAKE_CURRENT_BINARY_DIR}/counter")

@@ -29,7 +29,7 @@
 
 namespace quorate::inline v1 {
 
-/// Runs the replicas of many Raft groups on one port, one log and one strand (doc/groups.md).
+/// Runs the replicas of many Raft groups on one port, one log and one strand (doc/hosts.md).
 ///
 /// Each replica is an ordinary `node`, which the host owns. `Policies` are those of a node: its
 /// `transport` and `log_store` are what all groups share, and each group has its own value of
@@ -110,6 +110,10 @@ public:
     ///
     /// Of two concurrent creations with different lists that share a host, only one makes a group.
     ///
+    /// With a `catalog`, a number gets one group however the call is repeated, and a minority of
+    /// the hosts may be down. The call waits for the catalog without a limit, and restarts no
+    /// replica. It also has the errors of `catalog::async_create`.
+    ///
     /// Completes when this host's replica knows that the group's first entry is committed, however
     /// long that takes. The group then survives what its quorum system tolerates. Errors:
     /// not_running, option_invalid (a reserved number), configuration_invalid, address_invalid,
@@ -141,6 +145,9 @@ public:
     ///
     /// After a crash or outcome_unknown, this host finishes the destruction by itself if the other
     /// members were removed. Otherwise the group lives on, with all its members.
+    ///
+    /// With a `catalog`, this is `catalog::async_destroy` instead, which works at any host and
+    /// leaves no orphan. It fails with wrong_group if the number was never used.
     ///
     /// Completes when this host's replica is durably gone. Errors: not_running, wrong_group (no
     /// such replica here), and those of `node::async_change_membership`, such as not_leader. After

@@ -500,12 +500,14 @@ def new_trial(server: str, tool: str, hosts: int, groups: int,
                     each.end()
 
 
-def follow_the_manual(server: str, tool: str, root: pathlib.Path) -> None:
-    page = (pathlib.Path(__file__).resolve().parents[2] / "doc/groups.md").read_text()
+def follow_the_manual(server: str, tool: str, root: pathlib.Path, name: str) -> None:
+    page = (pathlib.Path(__file__).resolve().parents[2] / "doc" / name).read_text()
     script = re.findall(r"(?s)<!-- run by test/groups/operation.py -->\n```sh\n(.*?)```", page)[0]
-    with reserved_address() as peer, reserved_address() as at:
-        for shown, used in (("/tmp/shards", str(root / "manual")), ("127.0.0.1:7479", peer),
-                            ("127.0.0.1:7379", at), ("build/demo/bin/shard_server", server),
+    with contextlib.ExitStack() as stack:
+        addresses = {shown: stack.enter_context(reserved_address())
+                     for shown in set(re.findall(r"127\.0\.0\.1:7\d+", script))}
+        for shown, used in (("/tmp/shards", str(root / name)), *addresses.items(),
+                            ("build/demo/bin/shard_server", server),
                             ("build/demo/bin/quoratectl", tool)):
             script = script.replace(shown, shlex.quote(used))
         script = f"trap 'kill $(jobs -p); wait' EXIT\n{script}"
@@ -528,7 +530,8 @@ def main() -> None:
           reserved_address() as peer, reserved_address() as at):
         (trial.root / "duplicate").mkdir()
         trial.servers[DUPLICATE] = Server(given.server, 3, trial.root / "duplicate", peer, at)
-        follow_the_manual(given.server, given.quoratectl, trial.root)
+        for page in "groups.md", "hosts.md":
+            follow_the_manual(given.server, given.quoratectl, trial.root, page)
         trial.run()
 
 

@@ -63,18 +63,21 @@ class Hosts(Fleet):
     def is_balanced(self):
         share = self.trial.groups / len(self.trial.running)
         return all(abs(count / (factor * share) - 1) <= SHARE_TOLERANCE
-                   for factor, counts in zip((3, 1), self.shares(), strict=True) for count in counts)
+                   for factor, counts in zip((3, 1), self.shares(), strict=True)
+                   for count in counts)
 
     def await_repair(self, what, delay=0):
         due = time.monotonic() + delay
-        wait_until(lambda: self.is_balanced() and self.is_repaired(), what, delay + REPAIR_SECONDS, 1)
+        wait_until(lambda: self.is_balanced() and self.is_repaired(), what,
+                   delay + REPAIR_SECONDS, 1)
         took = time.monotonic() - due
         wait_until(lambda: self.catalog()["phase"] == "settled" and self.is_balanced(),
                    "the autopilot to settle")
         replicas, leaders = self.shares()
         counts = self.catalog()
-        print(f"{took:6.1f} s  {what}: replicas {replicas}, leaders {leaders}; this leader has made "
-              f"{counts['moves_done']} changes, and {counts['moves_failed']} failed", flush=True)
+        print(f"{took:6.1f} s  {what}: replicas {replicas}, leaders {leaders}; this leader has "
+              f"made {counts['moves_done']} changes, and {counts['moves_failed']} failed",
+              flush=True)
 
 
 def lose_the_catalog(f):
@@ -130,7 +133,8 @@ def idle(f, seconds):
     with timed(f"{f.trial.groups} groups are created and settled"):
         f.start(1, 2, 3)
         wait_until(lambda: f.catalog()["phase"] == "settled", "the groups", 1200, 1)
-    wait_until(lambda: all(s.status()["resting"] == f.trial.groups for s in servers), "rest", pause=1)
+    wait_until(lambda: all(s.status()["resting"] == f.trial.groups for s in servers), "rest",
+               pause=1)
     before = [cpu_seconds(s) for s in servers]
     time.sleep(seconds)  # the interval that is measured
     cores = [(cpu_seconds(s) - b) / seconds for s, b in zip(servers, before, strict=True)]

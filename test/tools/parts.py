@@ -52,8 +52,9 @@ PARTS = {
     "catalog": Part("`catalog`: the directory and the autopilot of hosts",
                     "catalog.hpp catalog_src.hpp cataloging/ observers/catalog_metrics.hpp",
                     "host"),
-    "serve_groups": Part("`serve_groups`, and the catalog's routes",
-                         "serve_groups*.hpp service/groups/ catalog_routes.hpp service/catalog/",
+    "serve_groups": Part("`serve_groups`, the catalog's routes, and the tool's planner",
+                         "serve_groups*.hpp service/groups/ catalog_routes.hpp service/catalog/ "
+                         "service/planning/",
                          "catalog service"),
     "kits": Part("conformance kits for policies and state machines", "testing/", "node"),
     "simulator": Part("simulated clusters", "sim/", "kits"),

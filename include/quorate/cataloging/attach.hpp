@@ -8,6 +8,9 @@
 #include <quorate/cataloging/request.hpp>
 #include <quorate/hosting/host_calls.hpp>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::cataloging {
 
 /// Gives a catalog to a host that is not open yet. Defined in shell.hpp, so that a program can
@@ -17,5 +20,7 @@ template <class Policies>
     std::shared_ptr<hosting::host_engine<Policies>> const& host, catalog_options options);
 
 }  // namespace quorate::inline v1::cataloging
+
+#include <quorate/macros/pop.hpp>
 
 #endif

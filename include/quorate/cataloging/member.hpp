@@ -85,7 +85,7 @@ public:
         if (!next_ && bound_.catalog.uuid && !bound_.leader_term) create_catalog();
     }
 
-    /// Whether the poll is the newest one of this host's catalog. If so, its orders are carried out.
+    /// Whether the poll is the newest one of this host's catalog. If so, it runs its orders.
     bool obey(node_id from, poll const& p) {
         if (!next_ && must_switch_to(p)) switch_to({p.catalog, p.id.leader_term});
         if (next_ || p.id.catalog != bound_.catalog.uuid ||
