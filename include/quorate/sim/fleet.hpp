@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <quorate/core/log_view.hpp>
@@ -68,14 +69,24 @@ public:
     /// What the run has reached. Whoever causes something counts it here.
     report& counts() { return counts_; }
 
-    /// Makes the oracles and clients of a group with the next number. No host knows it yet.
-    group_type& add_group() {
-        group_id const id{groups_.size() + 1};
-        auto& oracle = oracles_.try_emplace(id, size()).first->second;
+    /// If set, it may change the options of each host that starts.
+    std::function<void(host_options<fleet_policies>&)> adjust_options;
+    /// If set, it is called with each host that is about to be opened, to give it a catalog.
+    std::function<void(std::size_t, host_type&)> before_open;
+
+    /// Makes the oracles of a group without clients, in place of earlier ones. Precondition: no
+    /// host has a replica.
+    group_witness& watch(group_id id) {
+        auto& oracle = oracles_.insert_or_assign(id, group_witness{size()}).first->second;
         oracle.report_to(oracle_, id);
         oracle.measure_time(world_, clock_errors_of(options_.cluster));
         network_.watch(id, oracle);
-        return groups_.emplace_back(id, world_, oracle, options_.cluster);
+        return oracle;
+    }
+    /// Makes the oracles and clients of a group with the next number. No host knows it yet.
+    group_type& add_group() {
+        group_id const id{groups_.size() + 1};
+        return groups_.emplace_back(id, world_, watch(id), options_.cluster);
     }
     std::deque<group_type>& groups() { return groups_; }
     /// Lets the group's clients find the nodes that the hosts have now, and checks O29.
@@ -104,6 +115,7 @@ public:
             [this, &p](group_id group) {
                 return ledger<typename Subject::machine>{oracles_.at(group), p};
             });
+        if (before_open) before_open(n, *h.node);
         h.node->async_open([this, &h, n](error_code ec) {
             h.started = !ec;
             if (!ec) inspect(n);
@@ -147,9 +159,22 @@ public:
         // Programs destroy a host before or after its execution context.
         if (world_.dice().chance(1, 2)) world_.kill(*h.process);
         for (auto& g : groups_) g.on_process_ended(n);
+        h.companion.reset();
         h.node.reset();
         world_.kill(*h.process);
         h.forget_process();
+    }
+    /// A disk that is not mounted, and what the oracles know of its replicas.
+    struct unmounted_disk {
+        testing::memory_disk files;
+        std::map<group_id, shadow> replicas;
+    };
+    /// Cuts the power of host n, and exchanges its disk for another one, which may be empty.
+    void swap_disk(std::size_t n, unmounted_disk& other) {
+        crash_now(n, crash::power);
+        std::swap(static_cast<testing::memory_disk&>(hosts_[n].disk), other.files);
+        for (auto& [id, oracle] : oracles_)
+            oracle.on_other_disk(n, std::exchange(other.replicas[id], oracle.at(n)));
     }
     /// Ends all faults of links, disks and speeds.
     void calm() {
@@ -234,6 +259,7 @@ private:
         o.witness = is_witness_host(n);
         if (c.has_disk_executor) o.disk = executor{world_, p, executor::kind::disk, h.disk_latency};
         if (c.machine) o.machine = executor{world_, p, executor::kind::cpu, h.machine_latency};
+        if (adjust_options) adjust_options(o);
         return o;
     }
 
@@ -249,7 +275,8 @@ private:
         for (auto& [group, oracle] : oracles_) {
             auto const image = journal.images().find(group);
             // The drop of a replica is known only once it is durable, as it is on this copy.
-            oracle.on_store(n, image ? image->store : incarnation{});
+            if (image) oracle.on_image(n, *image);
+            else oracle.on_store(n, {});
             if (oracle.at(n).store()) oracle.on_inspect(n, image->log.contents());
             oracle.check_durable();
             if (image && !has_snapshot(*image, on))
@@ -266,7 +293,7 @@ private:
         core::term_view const held{log.base, log.last, log.terms};
         ++(image.state ? counts_.fleet.small_states : counts_.fleet.state_files);
         if (image.state) return held.holds(image.state->id().at);
-        auto const directory = hosting::replica_directories{on, "data"}.path_of(image);
+        auto const directory = hosting::replica_directories{on, "data"}.snapshots_of(image);
         auto const found = snapshot_stores::lazy_files<files>{{directory, on}}.open().first;
         return std::ranges::any_of(found.whole, [&](auto const& id) { return held.holds(id.at); });
     }

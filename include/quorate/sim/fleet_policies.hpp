@@ -25,6 +25,7 @@ namespace quorate::inline v1::sim {
 /// The quorum system of all groups of a fleet. Its values are majorities and other thresholds, each
 /// with or without a lease, so one engine runs them all.
 using fleet_quorum = leased<flexible>;
+using fleet_entries = entries_of<fleet_quorum, sequential_terms>;
 
 /// The witness of one group of a fleet, whose replicas come and go (O22).
 class group_witness : public witness {
@@ -33,6 +34,8 @@ public:
 
     /// Whether the program has asked to destroy the group, or to drop a member.
     bool may_lose_voters = false;
+    /// Whether a catalog may write the first entry into the log of a replica that is stopped.
+    bool may_be_seeded = false;
 
     std::size_t dropped() const { return dropped_.size(); }
     /// Whether the only member has dropped its replica.
@@ -49,6 +52,27 @@ public:
         if (last && !last->goal && last->now.members == std::vector{before}) is_destroyed_ = true;
         dropped_.insert(before.store);
         on_wipe(node);
+    }
+    /// The durable log of that host has this image. No node has staged a first entry that a catalog
+    /// has written, so the shadow gets it here.
+    void on_image(std::size_t node, hosting::group_image const& image) {
+        on_store(node, image.store);
+        auto const& known = at(node).staged();
+        if (!may_be_seeded || !at(node).store() || !known.log.empty() ||
+            image.log.last() != log_index{1})
+            return;
+        using kind = shadow::operation::kind;
+        auto const found = image.log.contents();
+        if (!known.cluster) on_stage(node, {.what = kind::bind, .cluster = found.identity.cluster});
+        if (known.ballot != found.ballot) on_stage(node, {kind::ballot, found.ballot});
+        entry_runs runs;
+        image.log.load({1}, 1, UINT32_MAX, runs);
+        for_each_entry(runs.front(), [&](entry_view const& e) {
+            auto const number =
+                configurations().number_of(e.payload, &fleet_entries::configuration_of);
+            stamp const first{e.header.term, e.header.crc, 0, number, e.header.encoded_size()};
+            on_stage(node, {.what = kind::append, .entries = {first}});
+        });
     }
 
 private:
@@ -79,12 +103,12 @@ struct fleet_observer : observer {
     /// Puts the store of each replica under observation; see hosting::observed_by.
     template <class Store>
     struct store_hook {
-        using type = observed_store<Store, entries_of<fleet_quorum, sequential_terms>>;
+        using type = observed_store<Store, fleet_entries>;
 
         static typename type::options options(fleet_observer& by, group_id group,
                                               typename Store::options inner) {
             auto& oracle = by.oracles->at(group);
-            if (!by.owner->dead) oracle.on_store(by.owner->node, inner.image->store);
+            if (!by.owner->dead) oracle.on_image(by.owner->node, *inner.image);
             return {std::move(inner), &oracle, by.owner};
         }
         static auto& log_of(auto const& o) { return *o.inner.log; }

@@ -173,7 +173,8 @@ private:
     }
     stamp stamp_of(entry_view const& e) {
         stamp s{e.header.term, e.header.crc, 0, 0, e.header.encoded_size()};
-        if (e.header.kind == entry_kind::command) s.command = Entries::number_of(e.payload);
+        if (e.header.kind == entry_kind::command)
+            s.command = oracle_->has_ledger ? Entries::number_of(e.payload) : e.header.index.value;
         if (e.header.kind != entry_kind::configuration)
             return oracle_->kept_of(owner_->node, e.header.index, s);
         s.configuration =

@@ -257,6 +257,11 @@ public:
         return s.configurations.empty() ? nullptr
                                         : &known_[s.log[s.configurations.back() - 1].configuration];
     }
+    /// The newest configuration that a node has called committed; null if there is none.
+    known_configuration const* committed_configuration() const {
+        auto const number = committed_configuration_.second;
+        return number == 0 ? nullptr : &known_[number];
+    }
     /// How often the newest configuration in a node's log may have changed.
     std::uint64_t reconfigured(std::size_t node) const { return reconfigured_[node]; }
     /// Calls `f(decision_rule const&)` for each rule that decides now or may decide later: of the
@@ -422,6 +427,8 @@ public:
     repair_counts repairs;
     lost_logs lost;
     witness_counts witness_members;
+    /// False if the nodes run another machine than a `ledger`, so their commands have no numbers.
+    bool has_ledger = true;
 
 private:
     void notify(event const& e) const {
