@@ -277,7 +277,7 @@ private:
             // The drop of a replica is known only once it is durable, as it is on this copy.
             if (image) oracle.on_image(n, *image);
             else oracle.on_store(n, {});
-            if (oracle.at(n).store()) oracle.on_inspect(n, image->log.contents());
+            if (image && oracle.at(n).store()) oracle.on_inspect(n, image->log.contents());
             oracle.check_durable();
             if (image && !has_snapshot(*image, on))
                 oracle.fail_at(n,

@@ -36,6 +36,9 @@ public:
     bool may_lose_voters = false;
     /// Whether a catalog may write the first entry into the log of a replica that is stopped.
     bool may_be_seeded = false;
+    /// Stores whose seats a change has vacated. It gives the seat back if it fails, although the
+    /// store may have been dropped by then.
+    std::set<incarnation> vacated;
 
     std::size_t dropped() const { return dropped_.size(); }
     /// Whether the only member has dropped its replica.
@@ -46,7 +49,7 @@ public:
             return fail_at(node, "O22: a replica that this host dropped has reappeared in its log");
         auto const before = identity(node);
         if (!before.store || before.store == store) return;
-        if (!may_lose_voters && is_needed(before))
+        if (!may_lose_voters && !vacated.contains(before.store) && is_needed(before))
             return fail_at(node, "O22: this host dropped its replica, which is still a voter");
         auto const* const last = configuration_at(node);
         if (last && !last->goal && last->now.members == std::vector{before}) is_destroyed_ = true;

@@ -160,6 +160,11 @@ public:
         return inner_.read(i, entries_max, bytes_max, out);
     }
     void release(log_index i) { inner_.release(i); }
+    log_quota quota() const
+        requires is_shared
+    {
+        return inner_.quota();
+    }
 
 private:
     bool is_writing() const { return !is_shared && !owner_->dead && owner_->writes_in_flight != 0; }
