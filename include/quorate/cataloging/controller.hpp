@@ -55,8 +55,6 @@ public:
     controller(controller const&) = delete;
     controller& operator=(controller const&) = delete;
 
-    /// Whether its first command and all of `start::founding` are committed.
-    bool has_begun() const { return has_begun_; }
     /// Adds the hosts to which it needs links.
     void add_contacts(address_map& out) const {
         for (auto const& [id, c] : seen_.hosts())
@@ -370,7 +368,7 @@ private:
     duration now_ = start_.first.sent_at;
     std::map<node_id, host_times> times_;
     failure obstacle_{errc::leader_not_ready, {}};  ///< why it cannot decide anything yet
-    bool has_begun_ = false;
+    bool has_begun_ = false;     ///< its first command and all of `start::founding` are committed
     bool has_examined_ = false;  ///< all groups once, so the loads are known
     bool has_first_groups_ = false;
 

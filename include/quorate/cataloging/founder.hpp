@@ -54,7 +54,6 @@ public:
 
     bool is_automatic() const { return !asked_; }
     std::uint64_t groups() const { return seen_.groups().size(); }
-    std::vector<edit> const& first_edits() const { return edits_; }
     void add_contacts(address_map& out) const {
         for (auto const& [id, c] : seen_.hosts())
             if (!known_.is_gone(id)) out.emplace(id, c.address);
@@ -115,6 +114,7 @@ public:
         }
         while (seen_.groups().contains(id.group) || known_.groups.find(id.group)) --id.group.value;
         add_contacts(b.hosts);
+        b.founding = encode_value(edits_);
         return b;
     }
 

@@ -36,6 +36,9 @@ inline failure validate(request const& r) {
             return bad("members: each needs its own ID of 1 or more");
     if (r.what == verb::set_hosts && r.hosts.empty()) return bad("hosts: name at least one");
     if (r.what == verb::choose_copy && r.hosts.size() != 1) return bad("hosts: name exactly one");
+    // It must fit into one record of the host's log.
+    if (r.what == verb::rebuild && (48U << 20U) < r.bytes.size())
+        return bad("a backup may have at most 48 MiB; rebuild the catalog without it");
     if (r.what == verb::create && (r.members.empty() ? 0U : 64U << 10U) < r.bytes.size())
         return bad("a quorum system needs a list of members, and may have at most 64 KiB");
     return {};

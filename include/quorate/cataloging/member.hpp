@@ -97,6 +97,7 @@ public:
         polled_at_ = now();
         auto next = bound_;
         next.leader_term = p.id.leader_term;
+        next.founding.clear();  // a leader polls only when these edits are committed
         if (!p.hosts.empty()) next.hosts = p.hosts;
         // The leader may have judged the disk that this host had before.
         if (p.has_joined && p.after.session == session_) next.is_joining = false;

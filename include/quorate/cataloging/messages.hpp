@@ -38,6 +38,9 @@ struct binding {
     term leader_term{};
     address_map hosts{};      ///< see `records::directory`
     bool is_joining = false;  ///< see `host_status`
+    /// While this host is creating the catalog: its first edits, encoded. A crash would otherwise
+    /// lose the backup, and the list of the hosts that are gone.
+    byte_string founding{};
     friend bool operator==(binding const&, binding const&) = default;
 };
 

@@ -340,20 +340,17 @@ private:
         controller::start s{
             self(), name(), times_, {leading_.first, leading_.second, attempts_ << 40U, now()}};
         if (!all.set.is_surveyed) s.named = bound.hosts;
-        if (first_edits_.first == leading_.first) s.founding = first_edits_.second;
+        if (!decode_value(bound.founding, s.founding)) s.founding.clear();
         controller_.emplace(
             situation{options_, formats::functions(), bound.catalog, std::move(all)}, std::move(s));
     }
     void propose(records::command const& c) {
         auto const node = own_node();
         if (!node || member_->bound().catalog.uuid != leading_.first) return stop_leading();
-        node->async_propose(
-            c, while_leading([this](bool is_applied) {
-                if (!is_applied) return stop_leading();
-                controller_->on_committed(out_);
-                if (controller_->has_begun() && first_edits_.first == leading_.first)
-                    first_edits_ = {};
-            }));
+        node->async_propose(c, while_leading([this](bool is_applied) {
+                                if (!is_applied) return stop_leading();
+                                controller_->on_committed(out_);
+                            }));
     }
 
     // ---- creating a catalog
@@ -396,7 +393,6 @@ private:
         auto& entropy = host().options.entropy;
         cluster_id const uuid{entropy() | 1U, entropy()};
         out_.lines.push_back({"creating the catalog " + to_text(uuid)});
-        first_edits_ = {uuid, founder_->first_edits()};
         member_->switch_to(founder_->result(uuid));
         if (!founding_) return;
         founding_->uuid = uuid;
@@ -490,7 +486,6 @@ private:
     failure founder_obstacle_;
     cluster_id founded_from_;  ///< the catalog that this host obeyed when `founder_` began
     std::optional<founding_call> founding_;
-    std::pair<cluster_id, std::vector<edit>> first_edits_;  ///< until that catalog has them
 
     call_table calls_{times_};
     std::map<std::uint64_t, caller> callers_;
