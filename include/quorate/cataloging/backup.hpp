@@ -37,6 +37,9 @@ inline std::vector<edit> lasting_part(records const& old) {
         if (r && r->state != group_state::creating)
             all.emplace_back(edits::groups{range, {r->state, r->base, r->replicas}});
     });
+    // A live group may still lack its first entry, and no request would create it again.
+    for (auto const& [group, entry] : old.first_entries)
+        all.emplace_back(edits::first{group, entry});
     return all;
 }
 

@@ -29,7 +29,7 @@ BOOST_AUTO_TEST_CASE(a_restore_keeps_only_what_cannot_do_harm) {
     BOOST_TEST(all.has_ended({5}, {base.high, base.low + 5}));
     BOOST_TEST(!all.groups.find({6}));
     BOOST_TEST((*all.groups.find(seven) == group_record{group_state::live, base, 1, false}));
-    BOOST_TEST((all.first_entries.empty() && !all.set.is_surveyed && !all.is_gone({2})));
+    BOOST_TEST((all.first_entries.contains(seven) && !all.set.is_surveyed && !all.is_gone({2})));
     BOOST_TEST(all.directory().at({1}) == "a:1");
 }
 
