@@ -246,6 +246,10 @@ private:
             auto const first = summarize().progress(all_.options.first_groups.ranges());
             has_first_groups_ = first.remaining == 0 || first.obstacle;
         }
+        // A group of which only silent hosts have replicas may count on this host's old disk.
+        if (work_.sums().count(group_condition::lost) != 0)
+            for (auto const& each : all_.known.directory())
+                if (!seen_.responds(each.first)) return false;
         return has_first_groups_ && all_.host(id).responds() &&
                work_.sums().host(id).awaited_by == 0;
     }

@@ -105,12 +105,16 @@ inline group_share share_of(group_view const& g, std::vector<seat> const& planne
     if (g.leader) out.at(g.leader->host).leads = true;
     auto const may_vote = [&](seat const& s) { return g.health_of(s) <= seat_health::lagging; };
     bool const has_quorum = g.leader || g.decides(g.guide->seats, g.guide->quorum, may_vote);
-    bool const is_changing = g.guide->has_target || !g.guide->is_committed;
+    // Silent members may return, and the next host to be wiped may have the last other copy.
+    bool const may_heal =
+        has_quorum || g.decides(g.guide->seats, g.guide->quorum, [&](seat const& s) {
+            return g.health_of(s) != seat_health::missing && !g.all.known.is_gone(s.who.id);
+        });
     for (auto const& s : g.guide->seats) {
         auto& h = out.at(s.who.id);
         h.is_member = true;
-        h.is_awaited =
-            has_quorum && (g.health_of(s) == seat_health::missing || (is_changing && !s.votes));
+        h.is_awaited = may_heal && (g.health_of(s) == seat_health::missing ||
+                                    !g.guide->is_committed || (g.guide->has_target && !s.votes));
     }
     if (has_quorum) add_needs(g, out);
     return out;
