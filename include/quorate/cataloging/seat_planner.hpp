@@ -47,6 +47,11 @@ private:
                    (works(s) && host_of(s).health == host_health::working);
         });
     }
+    /// A leader admits a witness only if it can tell that each member's program supports that.
+    bool all_respond() const {
+        return std::ranges::all_of(
+            seats_, [&](seat const& s) { return g_.health_of(s) <= seat_health::lagging; });
+    }
     /// A new catalog must not wait for its own replicas.
     bool is_new_catalog() const { return !g_.all.known.set.is_surveyed; }
     bool can_take(node_id id, host_view const& h) const {
@@ -162,9 +167,9 @@ private:
         auto const id = s.who.id;
         auto const& h = host_of(s);
         if (h.health != host_health::working) return {};
-        if (!h.is_active() || h.witness() != s.witness || (h.is_full && !g_.is_catalog()))
-            return replace_failed(s);
-        if (id == g_.avoided)
+        if (h.witness() != s.witness || (h.is_full && !g_.is_catalog())) return replace_failed(s);
+        // A replica on a host that is being drained is better than none.
+        if (id == g_.avoided || !h.is_active())
             if (auto elsewhere = replace_failed(s); elsewhere.is_possible()) return elsewhere;
         if (!g_.on(id)) return step::local({id}, {order_kind::prepare, g_.group});
         auto const* const empty = g_.empty_on(id);
@@ -186,7 +191,7 @@ private:
         auto const witnesses =
             static_cast<std::size_t>(std::ranges::count_if(next, &seat::witness));
         if (left != 0 && witnesses < host_supply{g_.all, g_.wanted_voters()}.witnesses &&
-            2 * witnesses + 1 < group_view::voters_in(next))
+            2 * witnesses + 1 < group_view::voters_in(next) && all_respond())
             add(1, true);
         if (next.size() == seats_.size() && g_.all.is_calm && !g_.is_catalog())
             return {step_kind::obstacle,
