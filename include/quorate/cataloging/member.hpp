@@ -10,6 +10,7 @@
 #include <quorate/membership/places.hpp>
 #include <quorate/node/announced_address.hpp>
 #include <string>
+#include <tuple>
 #include <utility>
 
 namespace quorate::inline v1::cataloging {
@@ -28,7 +29,7 @@ public:
           host_{replicas.host()},
           options_{o},
           times_{times},
-          agent_{replicas, times, session} {}
+          agent_{replicas, bound_.suspended, times, session} {}
 
     failure open() {
         auto const& stored = host_.log->catalog();
@@ -72,6 +73,7 @@ public:
     void switch_to(binding next) {
         next.is_joining = bound_.catalog.uuid ? bound_.is_joining : host_.log->groups().empty();
         next.hosts.insert(bound_.hosts.begin(), bound_.hosts.end());
+        next.suspended = bound_.suspended;
         next_ = std::move(next);
         leader_ = {};
         last_poll_ = 0;
@@ -80,8 +82,10 @@ public:
     }
     /// Continues a switch, or the creation of the catalog.
     void advance() {
-        if (next_ && is_free(bound_.catalog) && is_free(next_->catalog))
-            save(*std::exchange(next_, {}));
+        if (next_ && is_free(bound_.catalog) && is_free(next_->catalog)) {
+            bound_ = *std::exchange(next_, {});
+            save();
+        }
         if (!next_ && bound_.catalog.uuid && !bound_.leader_term) create_catalog();
     }
 
@@ -95,14 +99,14 @@ public:
         leader_ = from;
         last_poll_ = p.id.number;
         polled_at_ = now();
-        auto next = bound_;
-        next.leader_term = p.id.leader_term;
-        next.founding.clear();  // a leader polls only when these edits are committed
-        if (!p.hosts.empty()) next.hosts = p.hosts;
+        auto const before = std::tuple{bound_.leader_term, bound_.hosts, bound_.is_joining};
+        bound_.leader_term = p.id.leader_term;
+        bound_.founding = {};  // a leader polls only when these edits are committed
+        if (!p.hosts.empty()) bound_.hosts = p.hosts;
         // The leader may have judged the disk that this host had before.
-        if (p.has_joined && p.after.session == session_) next.is_joining = false;
-        if (next != bound_) save(std::move(next));
-        agent_.obey(p.orders);
+        if (p.has_joined && p.after.session == session_) bound_.is_joining = false;
+        if (before != std::tie(bound_.leader_term, bound_.hosts, bound_.is_joining)) save();
+        if (agent_.obey(p.orders)) save();
         return true;
     }
     bool is_foreign(poll const& p) const { return !next_ && p.id.catalog != bound_.catalog.uuid; }
@@ -143,8 +147,7 @@ private:
             {order_kind::erase, c.group, c.uuid, agent_.describe(c.group).store, end_of_group});
         return !replicas_.view_of(c.group);
     }
-    void save(binding next) {
-        bound_ = std::move(next);
+    void save() {
         host_.log->save_catalog(
             {bound_.catalog.group, shared_bytes::copy_of(encode_value(bound_))});
         show_binding();
@@ -196,8 +199,8 @@ private:
     typename hosting::replica_set<Policies>::parts const& host_;
     catalog_options const& options_;
     intervals times_;
-    replica_agent<Policies> agent_;
     binding bound_;
+    replica_agent<Policies> agent_;
     std::optional<binding> next_;  ///< during a switch
     node_id leader_;
     std::uint64_t last_poll_ = 0;

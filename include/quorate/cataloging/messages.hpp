@@ -41,7 +41,7 @@ struct binding {
     /// While this host is creating the catalog: its first edits, encoded. A crash would otherwise
     /// lose the backup, and the list of the hosts that are gone.
     byte_string founding{};
-    friend bool operator==(binding const&, binding const&) = default;
+    std::map<group_id, incarnation> suspended{};  ///< the replicas that must not start
 };
 
 /// A member of a group.

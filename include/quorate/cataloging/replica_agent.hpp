@@ -33,12 +33,19 @@ class replica_agent {
     using outcome = std::optional<failure>;  ///< nothing while the order runs
 
 public:
-    /// `replicas` must outlive this object.
-    replica_agent(hosting::replica_set<Policies>& replicas, intervals times, std::uint64_t session)
-        : replicas_{replicas}, log_{*replicas.host().log}, times_{times}, table_{session} {}
+    /// The first two arguments must outlive this object, which updates `suspended`.
+    replica_agent(hosting::replica_set<Policies>& replicas,
+                  std::map<group_id, incarnation>& suspended, intervals times,
+                  std::uint64_t session)
+        : replicas_{replicas},
+          log_{*replicas.host().log},
+          times_{times},
+          table_{session},
+          suspended_{suspended} {}
 
     void on_replica(group_id group) {
         if (is_reporting_) stale_.insert(group);
+        if (!log_.has(group)) suspended_.erase(group);
     }
     bool is_suspended(group_id group) const {
         auto const at = suspended_.find(group);
@@ -55,8 +62,8 @@ public:
         forget_finished(old_changes_);
     }
 
-    /// Advances these orders, and forgets all others.
-    void obey(std::map<std::uint64_t, order> const& all) {
+    /// Advances these orders, and forgets all others. Returns true if `suspended` must be saved.
+    bool obey(std::map<std::uint64_t, order> const& all) {
         std::erase_if(orders_, [&](auto const& each) { return !all.contains(each.first); });
         forget_finished(changes_);
         for (auto const& [number, o] : all) {
@@ -65,6 +72,7 @@ public:
             if (!p->result) p->result = advance(o, p);
             if (p->result) table_.put(describe(o.group));
         }
+        return std::exchange(must_save_, false);
     }
     /// Adds the replicas that have changed. The outcomes come only with their effects.
     void fill(report_cursor after, report& out) {
@@ -234,6 +242,7 @@ private:
             return failure{};
         if (must_stop) suspended_[o.group] = o.store;
         else suspended_.erase(o.group);
+        must_save_ = true;
         interrupt(o.group, [] { return false; });
         return std::nullopt;
     }
@@ -276,7 +285,8 @@ private:
     std::map<std::uint64_t, progress_pointer> orders_;
     std::vector<progress_pointer> changes_;
     std::vector<progress_pointer> old_changes_;
-    std::map<group_id, incarnation> suspended_;
+    std::map<group_id, incarnation>& suspended_;
+    bool must_save_ = false;
 };
 
 }  // namespace quorate::inline v1::cataloging
