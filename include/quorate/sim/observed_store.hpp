@@ -165,6 +165,11 @@ public:
     {
         return inner_.quota();
     }
+    std::uint64_t snapshot_room() const
+        requires is_shared
+    {
+        return inner_.snapshot_room();
+    }
 
 private:
     bool is_writing() const { return !is_shared && !owner_->dead && owner_->writes_in_flight != 0; }
