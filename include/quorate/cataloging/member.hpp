@@ -38,8 +38,7 @@ public:
             return {errc::store_version, host_.options.directory +
                                              ": the record of this host's catalog has an unknown "
                                              "format; run a newer program"};
-        if (!stored.group)
-            bound_.is_joining = !options_.hosts.empty() && host_.log->groups().empty();
+        if (!stored.group) bound_.is_joining = !options_.hosts.empty() && is_empty();
         show_binding();
         return {};
     }
@@ -71,7 +70,7 @@ public:
 
     /// Begins to obey another catalog. Without a term, this host creates it.
     void switch_to(binding next) {
-        next.is_joining = bound_.catalog.uuid ? bound_.is_joining : host_.log->groups().empty();
+        next.is_joining = bound_.is_joining || (!bound_.catalog.uuid && is_empty());
         next.hosts.insert(bound_.hosts.begin(), bound_.hosts.end());
         next.suspended = bound_.suspended;
         next_ = std::move(next);
@@ -130,6 +129,12 @@ public:
 private:
     duration now() const { return host_.over->table().now(); }
 
+    /// A group's leader may have asked a wiped host for an empty replica before the first poll.
+    bool is_empty() const {
+        return std::ranges::all_of(host_.log->groups(), [this](group_id group) {
+            return !host_.log->image_of(group)->log.last();
+        });
+    }
     bool must_switch_to(poll const& p) const {
         auto const& c = p.catalog;
         if (c.uuid != p.id.catalog || !p.id.leader_term || !hosting::is_usable(c.group))
