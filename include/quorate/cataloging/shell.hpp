@@ -267,8 +267,9 @@ private:
         auto all = member_->bound().hosts;
         auto const referred = std::exchange(referred_, {});
         if (referred.leader) all[referred.leader] = referred.address;
+        auto const retired = retired_list();
         for (auto const& h : options_.hosts)
-            if (is_lost) all.emplace(h.id, h.address);
+            if (is_lost || !retired.empty()) all.emplace(h.id, h.address);
         for (auto const& each : all)
             if (each.first != self() && (is_lost || each.first == referred.leader))
                 out_.messages.emplace_back(
@@ -278,7 +279,18 @@ private:
         if (founder_) founder_->add_contacts(all);
         std::erase_if(
             all, [&](auto const& each) { return each.first == self() || each.second.empty(); });
-        host().over->keep(all);
+        host().over->keep(all, retired);
+    }
+    /// The listed hosts, if all of them are gone. They are still dialed, or they could return empty
+    /// and create another catalog (rule: one-command-one-cluster).
+    std::set<node_id> retired_list() const {
+        auto const& known = member_->bound().hosts;
+        std::set<node_id> all;
+        for (auto const& h : options_.hosts) {
+            if (known.empty() || known.contains(h.id)) return {};
+            all.insert(h.id);
+        }
+        return all;
     }
     void show_own_status() {
         auto const& own = member_->bound().catalog;

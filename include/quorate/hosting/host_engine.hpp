@@ -324,6 +324,7 @@ private:
     void show_links() {
         std::vector<link_status> all;
         for (auto const& [id, l] : links_->table().all()) {
+            if (!l.is_up() && links_->is_retired(id)) continue;  // tools would wait for that host
             auto const a = for_clients(l.announced);
             all.push_back({id, l.dialled_at, l.is_up(), l.why,
                            announcements::complete(a.client, l.dialled_at),
@@ -334,6 +335,7 @@ private:
         board_.update([&](host_status& s) { s.links.swap(all); });
     }
     void report_down(node_id id, link const& l) {
+        if (links_->is_retired(id)) return;
         auto const text =
             codecs::concat({"waiting for a connection to host ", id.value, " at ", l.dialled_at,
                             l.why ? ": " : "; check that it is running", l.why.text});

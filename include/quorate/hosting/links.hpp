@@ -198,14 +198,16 @@ public:
     // ---- for a catalog
 
     /// Keeps links to these hosts, in place of those of the last call, although no group may need
-    /// them.
-    void keep(std::map<node_id, std::string> const& hosts) {
+    /// them. Those that are `retired` are expected to stay down.
+    void keep(std::map<node_id, std::string> const& hosts, std::set<node_id> const& retired = {}) {
+        if (std::exchange(retired_hosts_, retired) != retired) on_table_changed();
         kept_hosts_.clear();
         for (auto const& [id, address] : hosts) {
             kept_hosts_.insert(id);
             if (table_.name(id, address)) on_table_changed();
         }
     }
+    bool is_retired(node_id id) const { return retired_hosts_.contains(id); }
     /// The message may be lost. A host without a catalog ignores it.
     void send_to_host(node_id to, bytes_view message) {
         auto const* const l = table_.find(to);
@@ -789,6 +791,7 @@ private:
     sweep_queue sweep_;
 
     std::set<node_id> kept_hosts_;
+    std::set<node_id> retired_hosts_;
     std::vector<group_id> active_;
     group_id exempt_;
     bool notes_activity_ = false;
