@@ -22,6 +22,7 @@ from operation import Load, check, expect, in_parallel, new_trial, put, timed  #
 REPAIR_SECONDS = 120
 SHARE_TOLERANCE = 0.1
 IDLE_CORES_MAX = 0.1
+IDLE_KIB_MAX = 16  # among 100,000 groups
 
 
 class Hosts(Fleet):
@@ -140,8 +141,9 @@ def idle(f, seconds):
     cores = [(cpu_seconds(s) - b) / seconds for s, b in zip(servers, before, strict=True)]
     for server, used in zip(servers, cores, strict=True):
         pages = int(pathlib.Path(f"/proc/{server.process.pid}/statm").read_text().split()[1])
-        print(f"host {server.number}: {used:.1%} of a core, "
-              f"{pages * os.sysconf('SC_PAGESIZE') >> 20} MiB")
+        kib = pages * os.sysconf("SC_PAGESIZE") / 1024 / f.trial.groups
+        print(f"host {server.number}: {used:.1%} of a core, {kib:.1f} KiB for each group")
+        expect(kib < IDLE_KIB_MAX, "idle groups take too much memory")
     f.ctl("catalog backup records")
     size = (f.trial.root / "records").stat().st_size
     print(f"host {f.catalog()['leader']} leads the catalog, which has {size} bytes")
@@ -154,7 +156,7 @@ def main():
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")
     parser.add_argument("--groups", type=int, default=150)
-    parser.add_argument("--stable-after", type=int, default=1, metavar="SECONDS")
+    parser.add_argument("--stable-after", type=int, default=2, metavar="SECONDS")
     parser.add_argument("--dead-after", type=int, default=5, metavar="SECONDS")
     parser.add_argument("--idle", type=int, metavar="SECONDS")
     given = parser.parse_args()
@@ -167,7 +169,8 @@ def main():
             else:
                 repair(f, given.dead_after)
         except Failure:
-            print(f.catalog(), f.shares())
+            if trial.running:
+                print(f.catalog(), f.shares())
             raise
 
 

@@ -7,6 +7,7 @@
 #include <quorate/catalog.hpp>
 #include <quorate/host.hpp>
 #include <quorate/machines/sessions.hpp>
+#include <quorate/quorums/majority_or_tree.hpp>
 #include <quorate/service/groups/host_observer.hpp>
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/process/flags.hpp>
@@ -20,6 +21,7 @@ namespace quorate::inline v1 {
 /// others, derive a type. The executor and the observer must stay, and the quorum type must be able
 /// to express a majority.
 struct serve_groups_policies : serve_policies {
+    using quorum = quorums::majority_or_tree;
     using observer = service::host_observer;
 };
 
