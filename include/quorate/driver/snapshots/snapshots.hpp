@@ -211,8 +211,10 @@ public:
         if (is_held) cut_log();
         schedule_.applied(machine_.applied(), raft.last_index());
         if (sender_) sender_->expire(pump_.now());
-        if constexpr (is_hosted)
+        if constexpr (is_hosted) {
+            drop_outdated_fetch();
             if (database_) settle_database();
+        }
         pass_missed_point();
         take_early_step();
         machine_.stay_within_disk(!is_saving() && is_due());
@@ -559,10 +561,13 @@ private:
         if (!database_->failed) database_->schedule.ended(database_->state_bytes);
         else if (is_at_work()) pump_.fail(std::move(database_->failed));
     }
-    void settle_database() {
-        // Loading it would commit a state that the log may no longer reach.
+    /// The log has overtaken the transfer, so nothing would repeat a lost request, and the replica
+    /// would count as lagging for ever. A database would commit a state that its log may not reach.
+    void drop_outdated_fetch() {
         if (auto const& r = receiver_.wanted(); r && r->what.at.index <= machine_.applied())
             receiver_.settled();
+    }
+    void settle_database() {
         auto const members =
             pump_.step([&](auto& core, auto&) { return core.needs_of_members(pump_.now()); });
         if (members.wants_snapshot && !schedule_.newest().at.index) save_for_members();
