@@ -138,7 +138,8 @@ endif()
 add_library(quorate_sim STATIC EXCLUDE_FROM_ALL
     test/support/simulated_fleet.cpp test/support/simulated_engine.cpp)
 quorate_compile(quorate_sim ${simulating})
-target_compile_definitions(quorate_sim PUBLIC QUORATE_SEPARATE_COMPILATION QUORATE_SEPARATE_HOST)
+target_compile_definitions(quorate_sim PUBLIC
+    QUORATE_SEPARATE_COMPILATION QUORATE_SEPARATE_HOST QUORATE_SEPARATE_CATALOG)
 
 # main.cpp is the one file that includes the whole of Boost.Test. It is compiled once and linked to
 # every test program. It has no code of ours, and to optimize or sanitize it would take minutes. An

@@ -4,10 +4,13 @@
 // The engines of all simulated nodes but those that decide by a majority, which the examples share.
 // Each one takes half a minute to compile, so a new subject should use one of these.
 
+#include <memory>
+#include <quorate/cataloging/shell.hpp>
 #include <quorate/driver/engine.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/quorums/leased.hpp>
 #include <quorate/quorums/majority.hpp>
+#include <quorate/sim/fleet_policies.hpp>
 #include <quorate/sim/policies.hpp>
 #include <quorate/term_policy.hpp>
 #include <support/kinds.hpp>
@@ -22,3 +25,7 @@ template class quorate::driver::engine<of_any_kind<quorate::sequential_terms>>;
 template class quorate::driver::engine<of_any_kind<quorate::distinct_terms>>;
 template class quorate::driver::engine<
     simulated<quorate::leased<quorate::majority>, quorate::sequential_terms>>;
+
+// The catalog of a fleet's hosts.
+template quorate::cataloging::catalog_handle quorate::cataloging::attach(
+    std::shared_ptr<hosting::host_engine<sim::fleet_policies>> const&, catalog_options);

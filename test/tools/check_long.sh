@@ -32,10 +32,14 @@ seeds() { # seeds FIRST [WORD...]: half of the seeds, started by these words
     QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) "${@:2}" $demo/simulation
 }
 fleets() { $demo/simulate --fleet --first "$1" --seeds $((long_seeds / 8)); }
+catalogs() { # crashes the catalog's leader at every step
+    QUORATE_LONG=1 QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$long_seeds $demo/simulation -t sim_catalog
+}
 start_simulation() { seeds 2001 keeps_running 2; }
 run_simulation() { # simulates twenty times as many seeds, all different from those of CI
     built gcc-release simulate && check test/tools/traces.sh build/gcc-release/bin/simulate
     built demo simulation && check side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
+    built demo simulation && check side_by_side catalogs 1000001 -- catalogs 2000001
     built demo cores && check env QUORATE_LONG=1 $demo/cores
     built demo simulate && check $demo/simulate --sessions --witnesses --first 2001 \
         --seeds $((long_seeds / 20))

@@ -58,7 +58,7 @@ BANNED_OUTSIDE_SERVICE = {
 SERVICE = ("catalog_routes.hpp",
            "service/", "client.hpp", "client_tls.hpp", "server.hpp", "with_tls.hpp", "host.hpp",
            "host_src.hpp", "hosting/", "autopilot.hpp", "piloting/", "catalog.hpp",
-           "catalog_src.hpp", "cataloging/")
+           "catalog_src.hpp", "cataloging/", "sim/fleet.hpp")
 # Time, threads and chance come from policies. These would escape the simulator.
 BANNED_IN_SIMULATED = {
     r"\bsteady_timer\b": "timers come from the clock policy",

@@ -32,6 +32,30 @@ BOOST_AUTO_TEST_CASE(a_wiped_host_gets_its_seat_back_with_its_new_store) {
     BOOST_TEST((s.next().what.seats.back().who == member_id{{3}, store}));
 }
 
+BOOST_AUTO_TEST_CASE(a_wiped_host_that_is_being_drained_is_the_last_resort) {
+    scene s{"----"};
+    s.wipe(3);
+    s.host(3).record.state = host_state::draining;
+    BOOST_TEST(s.planned() == (ids{1, 2, 4}));
+    s.host(4).is_full = true;
+    BOOST_TEST(s.orders(order_kind::prepare, 3));
+}
+
+BOOST_AUTO_TEST_CASE(a_witness_is_added_only_while_all_members_respond) {
+    scene s{"---w"};
+    s.record({group_state::live, base, 4});
+    BOOST_TEST(s.planned() == (ids{1, 2, 3, 4}));
+    s.host(2).health = host_health::dead;
+    BOOST_TEST(s.planned().empty());
+}
+
+// (rule: autopilot-leaves-lost-quorums)
+BOOST_AUTO_TEST_CASE(a_group_without_a_quorum_is_reported_and_not_changed) {
+    scene s{"-----"};
+    s.host(1).health = s.host(2).health = host_health::dead;
+    BOOST_TEST((s.next().kind == step_kind::obstacle));
+}
+
 BOOST_AUTO_TEST_CASE(a_seat_keeps_its_weight) {
     auto const with = [](std::uint64_t third) {
         std::vector<quorums::weight_of> const weights{{{1}, 2}, {{2}, 2}, {{third}, 1}};
