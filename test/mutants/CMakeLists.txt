@@ -51,7 +51,7 @@ endfunction()
 # The tests that kill mutants. List a file only if matrix.txt needs a case of it, and prefer a file
 # that instantiates no further engine.
 set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.cpp
-    sim/steady_load.cpp sim/store.cpp sim/uncommitted_admission.cpp)
+    sim/steady_load.cpp sim/store.cpp sim/uncommitted_admission.cpp sim/catalog.cpp)
 set(nodes node/changed_types.cpp node/comparing.cpp node/instantiation.cpp node/leader_wait.cpp
     node/levels.cpp node/machine_settings.cpp node/offices.cpp node/reading.cpp node/releases.cpp
     node/time.cpp node/time_firing.cpp node/time_limits.cpp node/time_states.cpp
@@ -88,7 +88,10 @@ set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raf
     unit/codecs/field_filter.cpp unit/driver/machine/applier.cpp unit/machines/adapted.cpp)
 set(autopilot unit/driver/automatic_start.cpp unit/piloting/decision.cpp unit/piloting/monitor.cpp
     unit/piloting/pilot.cpp unit/piloting/seat_search.cpp unit/quorums/renaming.cpp)
-with_bugs_by_group(noticing autopilot nodes parts simulated sockets)
+set(catalog unit/cataloging/backup.cpp unit/cataloging/creation.cpp unit/cataloging/decision.cpp
+    unit/cataloging/records.cpp unit/cataloging/scheduler.cpp unit/cataloging/seat_planner.cpp
+    unit/cataloging/survey.cpp)
+with_bugs_by_group(noticing autopilot catalog nodes parts simulated sockets)
 target_sources(noticing PRIVATE "${tests}/support/boost_json.cpp" "${tests}/support/preloaded.cpp")
 target_link_libraries(noticing PRIVATE ${CMAKE_DL_LIBS})
 
