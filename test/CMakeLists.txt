@@ -260,6 +260,8 @@ quorate_program(newer_shard_server groups/newer_server.cpp EXCLUDE_FROM_ALL WITH
     LINK quorate::serve_groups)
 quorate_program(serve_groups_sample groups/sample.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
     LINK quorate::serve_groups_tls)
+quorate_program(separate_host_server groups/separate_server.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
+    LINK quorate::hosted quorate::service)
 quorate_program(openapi_server openapi EXCLUDE_FROM_ALL LINK quorate::serve)
 quorate_program(spec_cores spec/cores.cpp EXCLUDE_FROM_ALL)
 quorate_program(spec_nodes spec/nodes.cpp EXCLUDE_FROM_ALL ${simulating} LINK quorate_sim)

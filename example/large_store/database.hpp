@@ -6,6 +6,7 @@
 #include <rocksdb/cache.h>
 #include <rocksdb/db.h>
 #include <rocksdb/table.h>
+#include <rocksdb/table_properties.h>
 #include <rocksdb/utilities/write_batch_with_index.h>
 #include <rocksdb/write_batch.h>
 #include <cstdint>
@@ -84,6 +85,15 @@ public:
     // These need a state.
 
     rocksdb::DB& rocks() { return *db_; }
+    /// An estimate. The sizes of the files will not do, because a snapshot is not compressed.
+    std::uint64_t row_bytes() {
+        std::uint64_t bytes = 0;
+        db_->GetIntProperty("rocksdb.cur-size-all-mem-tables", &bytes);
+        rocksdb::TablePropertiesCollection tables;
+        check(db_->GetPropertiesOfAllTables(&tables));
+        for (auto const& [name, t] : tables) bytes += t->raw_key_size + t->raw_value_size;
+        return bytes;
+    }
     std::optional<std::string> get(rocksdb::WriteBatchWithIndex& pending, std::string const& key) {
         std::string value;
         auto const status = pending.GetFromBatchAndDB(db_.get(), {}, key, &value);

@@ -57,9 +57,7 @@ public:
         rocksdb::WriteBatch nothing;
         db_->commit(state_, nothing);
         check(db_->rocks().SyncWAL());
-        std::uint64_t bytes = 0;
-        db_->rocks().GetIntProperty("rocksdb.live-sst-files-size", &bytes);
-        return bytes;
+        return db_->row_bytes();
     }
 
     /// The rows at one instant, which are saved while further commands are applied.

@@ -10,6 +10,7 @@ import contextlib
 import http.client
 import json
 import os
+import shutil
 import signal
 import subprocess
 import sys
@@ -311,8 +312,45 @@ def protect(f: Fleet, _: argparse.Namespace) -> None:
         expect(server.end(signal.SIGTERM) == 0, f"host {server.number} did not stop cleanly")
 
 
+def witness(f: Fleet, _: argparse.Namespace) -> None:
+    """Two servers and a witness, each of which is lost in turn. Host 1 is the witness."""
+    listed = f"1={f.servers[1].peer}/witness,2={f.servers[2].peer},3={f.servers[3].peer}"
+
+    def start(number: int) -> None:
+        role = ["--witness"] if number in (1, 5) else []
+        f.servers[number].start("--found", listed, "--dead-after", "2000", *FAST, *role)
+        if not role:
+            f.trial.running.append(f.servers[number])
+
+    def await_members(*hosts: int) -> None:
+        def is_repaired() -> bool:
+            now = send(f.trial.running[0].at, "/v1/catalog?from=leader")[1]
+            return (now.get("phase") == "settled" and
+                    hosts == tuple(h["id"] for h in now["hosts"] if h["catalog"] or h["replicas"])
+                    and all(f.servers[n].status()["groups"] == GROUPS for n in hosts))
+        wait_until(is_repaired, f"all groups to be on the hosts {hosts}")
+        f.ctl(f"safe-to-stop {hosts[1]}")
+    for number in 1, 2, 3:
+        start(number)
+    f.await_ready()
+    f.trial.ctl(f"create 1-{GROUPS}", [1])
+    f.write(range(1, GROUPS + 1))
+    await_members(1, 2, 3)
+    f.servers[1].end()
+    shutil.rmtree(f.servers[1].directory)
+    start(1)
+    await_members(1, 2, 3)
+    f.kill(2)
+    f.write(range(1, GROUPS + 1))
+    start(4)
+    await_members(1, 3, 4)
+    start(5)
+    f.servers[1].end()
+    await_members(3, 4, 5)
+
+
 def main() -> None:
-    parts = {part.__name__: part for part in (operate, rebuild, adopt, protect)}
+    parts = {part.__name__: part for part in (operate, rebuild, adopt, protect, witness)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")

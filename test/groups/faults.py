@@ -147,6 +147,13 @@ def can_mount() -> bool:
                               check=False).returncode == 0
 
 
+def restart_with_mounts() -> None:
+    """Runs this script again with --with-mounts. Returns if it cannot mount."""
+    if can_mount():  # mounts of a private namespace end with the test, however it ends
+        os.execvp("unshare", ["unshare", "-m", sys.executable, *sys.argv, "--with-mounts"])
+    print("there are no loop devices without root, so power cuts are only kills")
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program group_server")
@@ -156,9 +163,7 @@ def main() -> None:
     parser.add_argument("--with-mounts", action="store_true", help=argparse.SUPPRESS)
     given = parser.parse_args()
     if not given.with_mounts:
-        if can_mount():  # mounts of a private namespace end with the test, however it ends
-            os.execvp("unshare", ["unshare", "-m", sys.executable, *sys.argv, "--with-mounts"])
-        print("there are no loop devices without root, so power cuts are only kills")
+        restart_with_mounts()
     with contextlib.ExitStack() as stack:
         root = pathlib.Path(stack.enter_context(
             tempfile.TemporaryDirectory(prefix="quorate-groups.")))

@@ -38,6 +38,7 @@ struct storage {
     std::atomic<int> interrupted_loads = 0;
     std::atomic<bool> interrupts_loads = false;  ///< right after their commit
     std::atomic<bool> fails_syncs = false;
+    std::atomic<bool> fails_saves = false;
 };
 std::map<std::uint64_t, std::shared_ptr<storage>> storages;
 
@@ -81,6 +82,7 @@ public:
         numbers values;
         void save(writer& out) const {
             ++of->saves;
+            if (of->fails_saves) throw std::runtime_error{"the disk is full"};
             values.save(out);
             for (int i = 0; i < of->slow_mebibytes; ++i) {
                 std::this_thread::sleep_for(500ms);
@@ -168,7 +170,9 @@ BOOST_AUTO_TEST_CASE(the_log_keeps_what_the_database_has_not_synced) {
     BOOST_REQUIRE(!f.stop(1));
     storages[1]->committed.clear();
     BOOST_REQUIRE(!f.open(1));
-    BOOST_TEST(f.at(1).status().stopped == 1U);
+    BOOST_REQUIRE(f.at(1).status().stopped == 1U);
+    BOOST_TEST(f.at(1).status().troubles.at(0).text.find("put the database back") !=
+               std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(a_failed_sync_stops_the_replica) {
@@ -243,6 +247,37 @@ BOOST_AUTO_TEST_CASE(a_snapshot_stays_only_while_a_backup_reads_it) {
         BOOST_TEST(!source.read(0, chunk));
     }
     BOOST_TEST(f.loses_snapshots(1));
+}
+
+BOOST_AUTO_TEST_CASE(a_failed_snapshot_is_repeated_only_if_it_is_still_needed) {
+    databases f{{1}};
+    auto const node = f.at(1).find(group);
+    auto const back_up = [&](auto h) { backups::async_take(*node, std::move(h)); };
+    storages[1]->fails_saves = true;
+    BOOST_TEST(!!completed(back_up));
+    BOOST_TEST(eventually([&] { return !node->status().snapshots.failure || 1 < f.saves(); }));
+    BOOST_TEST(f.saves() == 1);
+    storages[1]->fails_saves = false;
+    BOOST_TEST(!completed(back_up));
+}
+
+BOOST_AUTO_TEST_CASE(a_member_that_cannot_load_its_snapshot_does_not_keep_the_host_full) {
+    databases f{{1}};
+    f.configure = [](auto& o) {
+        o.node.core = {.election_timeout = 100ms, .heartbeat_interval = 20ms};
+        o.node.snapshot_log_bytes = 200;
+        o.live_bytes_max = 4096;
+    };
+    BOOST_REQUIRE((!f.stop(1) && !f.open(1)));
+    f.write_more(1);
+    storages[2]->interrupts_loads = true;
+    wanted_membership<majority> const with_learner{
+        .members = {{{1}, f.at(1).local_address()}, {{2}, f.at(2).local_address()}},
+        .quorum = majority{node_id{1}}};
+    BOOST_REQUIRE(f.until_done(
+        1, group, [&](auto& n, auto h) { n.async_change_membership(with_learner, std::move(h)); }));
+    BOOST_REQUIRE(eventually([] { return storages[2]->interrupted_loads != 0; }));
+    f.write_more(150);
 }
 
 BOOST_AUTO_TEST_CASE(a_salvage_begins_with_the_database) {

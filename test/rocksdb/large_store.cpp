@@ -59,6 +59,16 @@ BOOST_AUTO_TEST_CASE(the_rows_of_an_unfinished_load_do_not_return) {
     BOOST_TEST(!after_crash.answer({"a"}));
 }
 
+BOOST_AUTO_TEST_CASE(the_size_is_that_of_a_snapshot_even_if_the_files_are_compressed) {
+    place const p;
+    auto m = p.open();
+    for (std::uint64_t n = 1; n <= 8; ++n) {
+        m.apply(table::put{std::to_string(n), std::string(1U << 20U, 'x')});
+        m.commit({{1, 1}, {{1}, {n}}});
+    }
+    BOOST_TEST(m.sync_commits() >= 8U << 20U);
+}
+
 BOOST_AUTO_TEST_CASE(the_hash_never_changes) {
     // The FNV-1a hash of "a" is 0xAF63DC4C8601EC8C, and that of "foobar" is 0x85944171F73967E8.
     BOOST_TEST(large_store::group_of("a").value == 1U);

@@ -154,12 +154,15 @@ run_groups() { # writes to thousands of groups while their hosts are killed, dra
     check test/groups/levels.py $demo/shard_server $clang/newer_shard_server $demo/quoratectl
 }
 
-start_serve_groups() { test/groups/disk_space.py --help && compiles clang serve_groups_sample; }
+start_serve_groups() {
+    test/groups/disk_space.py --help && compiles clang serve_groups_sample separate_host_server
+}
 run_serve_groups() { # runs hosts with TLS and custom options, and measures their disk space
     built demo shard_server quoratectl && built clang inspect serve_groups_sample || return
     check test/groups/served.py $demo/{shard_server,quoratectl} $clang/quorate_inspect \
         --sample $clang/serve_groups_sample
     check test/groups/disk_space.py $demo/{shard_server,quoratectl}
+    built clang separate_host_server && check $clang/separate_host_server
 }
 
 start_placement() { test/groups/repair.py --help; } # CI runs it with 150 groups
@@ -175,6 +178,12 @@ run_large_groups() { # serves, moves and restores 4 GiB on RocksDB; needs 25 GB 
     built demo large_store large_store_client quoratectl &&
         check test/groups/large_store.py $demo/{large_store,large_store_client,quoratectl} \
             --mib 4096 --restore
+}
+
+start_database_faults() { test/groups/database_faults.py --help; }
+run_database_faults() { # cuts the power of hosts on RocksDB during writes and moves; needs root
+    built demo large_store large_store_client quoratectl &&
+        check test/groups/database_faults.py $demo/{large_store,large_store_client,quoratectl}
 }
 
 start_locks() { compiles clang locks_guard; } # CI runs the short form

@@ -421,12 +421,17 @@ public:
 
     // For a state machine that syncs its own state, and has a snapshot only at times.
 
+    /// This node has no snapshot now. The next one will have about this size, which decides whether
+    /// a full member gets it.
+    void forget_snapshot(std::uint64_t next_bytes) {
+        s_.snapshot = {};
+        s_.snapshot.digest.bytes = next_bytes;
+    }
     /// Compacts the log up to `upto`, which the machine has synced, but not beyond a snapshot that
     /// this node keeps. Precondition: `upto` is at most stable_index().
-    void machine_synced(log_index upto, bool keeps_snapshot, effects& out) {
+    void machine_synced(log_index upto, effects& out) {
         checked_step const step{s_};
         assert(upto <= stable_index());
-        if (!keeps_snapshot) s_.snapshot = {};
         compact_log(s_, s_.snapshot.at.index ? std::min(upto, s_.snapshot.at.index) : upto, out);
     }
     member_needs needs_of_members(instant now) {
@@ -460,6 +465,17 @@ public:
         checked_step const step{s_};
         s_.now = now;
         return install(s_, what, std::move(there), out);
+    }
+
+    /// The same at a start, if a crash came before the log was replaced. The term in which the
+    /// snapshot arrived may be lost too (rule: installation-is-resumed). Precondition: the snapshot
+    /// is beyond the log's base, and the log does not hold it.
+    void resume_installation(snapshot_id const& what,
+                             std::vector<logged_configuration<Quorum>> there, effects& out) {
+        checked_step const step{s_};
+        assert(s_.commit < what.at.index && !s_.log.holds(what.at));
+        learn_term(s_, what.at.term, out);
+        replace_log(s_, what, std::move(there), out);
     }
 
     /// This node has sent the snapshot of `at` to a member.

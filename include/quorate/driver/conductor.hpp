@@ -260,6 +260,7 @@ public:
         machine_.start_at(from.applied(), past);
         machine_.time().start(options_.core, from.last, pump_.now());
         pump_.start(std::move(from), options_.entropy());
+        if constexpr (rules_of<Policies>::rests) snapshots_.resume_installation();
         advance(opened);
     }
     /// The store's binding to its cluster is durable.

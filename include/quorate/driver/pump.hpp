@@ -308,7 +308,6 @@ private:
     bool gets_snapshot(node_id id) const {
         assert(raft_->current_role() == role::leader);
         auto const& s = raft_->state();
-        if (!s.snapshot.at.index) return false;
         if (id == s.self.id || !waiters_.full().accepts_snapshot(id, s.snapshot.digest.bytes))
             return false;
         auto const& peers = std::get<core::leader>(s.office).peers;

@@ -556,6 +556,12 @@ private:
     void ask_for_smaller_snapshot(std::uint64_t room) {
         if (!waiters_.is_disk_full()) return network_.set_snapshot_bytes_max(0);
         if (snapshots_.is_receiving()) return;
+        // The host may be full of entries that it cannot compact, because no leader confirms them.
+        // A database takes none of the host's memory, so any snapshot frees that.
+        if constexpr (log_stores::log_sharer<store_type>)
+            if (machine_.hosted().has_database() &&
+                pump_.raft()->commit() < pump_.raft()->last_index())
+                return network_.set_snapshot_bytes_max(room);
         auto const own = says_.board().now().snapshots.bytes;
         network_.set_snapshot_bytes_max(std::min(room, own / 8 * 7));
     }

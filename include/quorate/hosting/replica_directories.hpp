@@ -11,9 +11,9 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/utf8_path.hpp>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/group_image.hpp>
-#include <quorate/log_stores/files.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>
@@ -54,24 +54,23 @@ public:
     /// Makes the names of the machines' directories durable, because a database syncs only what is
     /// inside its own. Blocks, and may be called from any thread.
     failure sync_machines() const {
-        std::error_code ignored;
-        if (!has_real_files || !std::filesystem::exists(codecs::to_path(path_ + machines), ignored))
-            return {};
         auto files = files_;
         auto bad = files.sync_directory(path_ + machines);
-        return bad ? bad : files.sync_directory(path_);
+        if (!bad) return files.sync_directory(path_);
+        std::vector<std::string> names;  // the machines may keep their databases elsewhere
+        return files.list(path_ + machines, names).code == errc::store_not_found ? failure{} : bad;
     }
 
     /// Schedules the removal of a replica's directories for when the entry `gone_at` is durable.
     /// Before that, a crash would bring the replica back without its state.
     void drop(group_id group, incarnation store, log_index gone_at) {
-        for (auto const* const folder : folders())
+        for (auto const* const folder : folders)
             dropped_.emplace_back(gone_at, path_of(folder, name_of(group, store)));
     }
     /// Schedules the removal of the directories that belong to none of these images. True if there
     /// are any. Blocks.
     bool drop_leftovers(image_list const& images) {
-        for (auto const* const folder : folders()) {
+        for (auto const* const folder : folders) {
             std::vector<std::string> names;
             if (files_.list(path_ + folder, names)) continue;
             for (auto const& name : names) {
@@ -102,13 +101,11 @@ public:
 private:
     static constexpr char const* snapshots = "/snapshots";
     static constexpr char const* machines = "/machines";
-    /// State machines write real files, which a simulated file policy cannot see.
-    static constexpr bool has_real_files = log_stores::resolving_files<Files>;
+    static constexpr std::array folders{snapshots, machines};
+    /// False for simulated files, whose paths must not reach the real file system.
+    static constexpr bool has_directories =
+        requires(Files& f, std::string const& path) { f.remove_directory(path); };
 
-    static constexpr auto folders() {
-        if constexpr (has_real_files) return std::array{snapshots, machines};
-        else return std::array{snapshots};
-    }
     static std::string name_of(group_id group, incarnation store) {
         return codecs::concat({group.value, "-", to_text(store)});
     }
@@ -120,13 +117,12 @@ private:
         if (files_.list(path, names)) return;
         for (auto const& name : names) {
             auto const inner = codecs::concat({path, "/", name});
-            if (!files_.remove(inner) || !has_real_files) continue;
+            if (!files_.remove(inner) || !has_directories) continue;
             // A file policy cannot tell a subdirectory from a link, which must not be followed.
             std::error_code ignored;
             std::filesystem::remove_all(codecs::to_path(inner), ignored);
         }
-        if constexpr (requires { files_.remove_directory(path); })
-            static_cast<void>(files_.remove_directory(path));
+        if constexpr (has_directories) static_cast<void>(files_.remove_directory(path));
     }
 
     Files files_;

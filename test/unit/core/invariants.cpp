@@ -51,6 +51,16 @@ node_state leader_state() {
 
 }  // namespace
 
+// (rule: installation-is-resumed)
+BOOST_AUTO_TEST_CASE(a_resumed_installation_enters_the_term_of_its_snapshot) {
+    auto node = follower_core();
+    core::effects out;
+    node.resume_installation({{{3}, {8}}, {}}, {{{{1}, {1}}, *node.configuration()}}, out);
+    BOOST_TEST(node.current_term().value == 3U);
+    BOOST_TEST(node.base().index.value == 8U);
+    BOOST_TEST(!node.is_repairing());
+}
+
 BOOST_AUTO_TEST_CASE(a_step_that_an_exception_ends_is_not_checked) {
     auto s = leader_state();
     auto const throws = [&] {

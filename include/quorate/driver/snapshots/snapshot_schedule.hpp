@@ -75,6 +75,8 @@ public:
     void ask() { asked_ = true; }
     /// Space is short, so one is due, even before the log that was found is applied.
     void hurry() { is_owed_ = true; }
+    /// The same while `is_needed`. Otherwise not even one that has failed is repeated.
+    void set_needed(bool is_needed) { is_owed_ = is_needed; }
     /// Is one due? It comes when the log has grown by an interval, and by so many quarters more:
     /// mostly one comes earlier, at a point (spacing). `applied_bytes`: all that the machine has
     /// applied since the node started, in bytes of the log.

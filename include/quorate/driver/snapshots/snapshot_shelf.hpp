@@ -10,6 +10,7 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/core/log_view.hpp>
 #include <quorate/core/on_demand.hpp>
+#include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/errc.hpp>
@@ -86,20 +87,19 @@ public:
                 start_->held_payload_bytes = machine.payload_bytes();
                 return go_on(own.at.index, usable);
             }
+            auto const all = store_.list();
+            auto const received = std::ranges::find(all, own.at, &snapshot_id::at);
+            bool const is_ahead = log.joined != in_repair && log.base.index < own.at.index;
+            if constexpr (queues_snapshot_jobs<Policies>)
+                if (machine.syncs() && is_ahead && received != all.end() && usable.empty() &&
+                    log.base.index)
+                    return resume(*received, log);
             add(log.note,
                 codecs::concat({"the state machine is at entry ", own.at.index.value,
                                 ", which the log does not have, so its state is rebuilt"}));
             // It gets only what the log holds durably, and whole snapshots. So if it is ahead
             // without such a one, the log has lost entries, though it looks whole.
-            auto const all = store_.list();
-            has_lost = log.joined != in_repair && log.base.index < own.at.index &&
-                       std::ranges::find(all, own.at, &snapshot_id::at) == all.end();
-            // A crash came between the commit of a received snapshot and the log's new base. This
-            // machine has no older state to return to, so the log begins anew after that snapshot.
-            if (machine.syncs() && usable.empty() && log.base.index &&
-                log.base.index < own.at.index)
-                for (auto const& id : all)
-                    if (id.at == own.at) usable.push_back(id);
+            has_lost = is_ahead && received == all.end();
         }
         trouble seen{.damaged = found.is_damaged};
         if (auto f = load_newest(usable, machine, progress, log, seen)) return f;
@@ -122,8 +122,9 @@ public:
         // To give the log up for that would do harm. One that has lost entries is lost anyway.
         bool const is_lost = seen.damaged || has_lost || log.joined == in_repair;
         if (is_lost && !seen.misread && !seen.other) start_->anew = log_base{};
-        if (machine.syncs())
-            add(log.note, "the state machine's database has lost commits that it had synced");
+        if constexpr (queues_snapshot_jobs<Policies>)
+            if (machine.syncs() && !seen.damaged && !seen.misread && !seen.other)
+                return lost_database(own, log);
         return none_usable(log, seen);
     }
 
@@ -143,7 +144,13 @@ public:
         return start_->restored.newest.at.index ? start_->loaded_payload_bytes : 0;
     }
 
-    /// Frees what the five functions above report. They must not be called afterwards.
+    /// The received snapshot that the machine has committed, if it must still replace the log
+    /// (rule: installation-is-resumed); otherwise none.
+    snapshot_id const& interrupted() const { return start_->interrupted; }
+    /// Of that snapshot.
+    snapshot_head const& interrupted_head() const { return start_->interrupted_head; }
+
+    /// Frees what the functions above report. They must not be called afterwards.
     void end_start() { start_.reset(); }
 
     /// Loads a fresh machine, beside the one at work. `log`: the one that is opened with it.
@@ -204,6 +211,8 @@ private:
         log_index held;
         std::uint64_t held_payload_bytes = 0;
         bool has_found_damage = false;
+        snapshot_id interrupted;
+        snapshot_head interrupted_head;
     };
     /// Why snapshots cannot be used.
     struct trouble {
@@ -263,6 +272,28 @@ private:
                             log.note.empty() ? "" : ": " + log.note,
                             "; put the snapshots back, or start this node in join mode with an "
                             "empty directory and replace the member"})};
+    }
+    static failure lost_database(machine_position const& own, recovered_log const& log) {
+        return {errc::store_corrupt,
+                codecs::concat({"the state machine's database is at entry ", own.at.index.value,
+                                ", which the log does not continue: it begins after entry ",
+                                log.base.index.value,
+                                "; put the database back, or drop this replica and add it again. "
+                                "After a power failure, check that sync_commits syncs"})};
+    }
+    /// The machine has committed this snapshot, and has no older state to return to.
+    failure resume(snapshot_id const& id, recovered_log const& log) {
+        typename store_type::source from;
+        if (auto f = store_.pin(id, from)) return f;
+        // A recovery has given the log another cluster, which the snapshot would take away again.
+        if (from.head().cluster && from.head().cluster != log.identity.cluster)
+            return {errc::wrong_cluster,
+                    "the group was recovered while this replica was installing a snapshot, so its "
+                    "log does not continue its database; recover another replica, or restore a "
+                    "backup"};
+        start_->interrupted = id;
+        start_->interrupted_head = from.head();
+        return {};
     }
     /// The machine has its state already.
     failure go_on(log_index at, std::vector<snapshot_id> const& usable) {

@@ -106,6 +106,21 @@ public:
         return {newest, shelf_.held()};
     }
 
+    /// After the core has started (rule: installation-is-resumed).
+    void resume_installation() {
+        auto const& what = shelf_.interrupted();
+        if (!what.at.index) return;
+        auto const& head = shelf_.interrupted_head();
+        failure bad;
+        auto there = decode_configurations<rules_of<Policies>>(head.base.configurations, bad);
+        if (bad) return pump_.fail(std::move(bad));
+        machine_.start_at(what.at.index, {there.back().value.era, head.payload_bytes});
+        schedule_.begin(what, {});
+        pump_.step([&](auto& core, auto& effects) {
+            core.resume_installation(what, std::move(there), effects);
+        });
+    }
+
     // ---- callers
 
     void on(requests::snapshot& r, error_code const& why_not) {
@@ -302,7 +317,8 @@ public:
         }
         if constexpr (is_hosted)
             if (database_)
-                for (instant const due : {database_->snapshot_until, database_->removal_at})
+                for (instant const due :
+                     {database_->snapshot_until, database_->removal_at, failure_expiry()})
                     if (pump_.now() < due) at = std::min(at, due);
         return at;
     }
@@ -360,14 +376,16 @@ private:
     /// took the place of that log, and this is not durable yet.
     kept_snapshots kept() const {
         if constexpr (is_hosted)
+            // The snapshot that is being saved may be of the very entry that was synced.
             if (database_ && !schedule_.newest().at.index)
-                return {{database_->schedule.synced(), {}}, {}};
+                return {{is_saving() ? log_id{} : database_->schedule.synced(), {}}, {}};
         bool const is_stored = schedule_.newest().at.index <= pump_.raft()->stable_index();
         return is_stored ? kept_snapshots{schedule_.newest(), schedule_.older()} : kept_snapshots{};
     }
     /// This snapshot cannot be read (rule: damaged-snapshot-is-replaced).
     void lose(std::pair<snapshot_id, failure> const& unreadable) {
         auto const& [what, bad] = unreadable;
+        if (database_ && what != schedule_.newest()) return;  // it was deleted on purpose
         if (!bad || bad.code == errc::store_shortage || !schedule_.lose(what)) return;
         failure_.get_or_make() = {bad.code, codecs::concat({"a snapshot cannot be read: ", bad.text,
                                                             "; a new snapshot will replace it"})};
@@ -567,18 +585,28 @@ private:
         if (auto const& r = receiver_.wanted(); r && r->what.at.index <= machine_.applied())
             receiver_.settled();
     }
+    core::member_needs needs_of_members() {
+        return pump_.step([&](auto& core, auto&) { return core.needs_of_members(pump_.now()); });
+    }
     void settle_database() {
-        auto const members =
-            pump_.step([&](auto& core, auto&) { return core.needs_of_members(pump_.now()); });
-        if (members.wants_snapshot && !schedule_.newest().at.index) save_for_members();
-        compact_to_sync(members);
+        compact_to_sync(needs_of_members());
+        save_for(needs_of_members());  // the compaction may have changed them
+        if (failure_expiry() <= pump_.now() && !is_saving() && !is_receiving()) tell_success();
         auto& removal_at = database_->removal_at;
         if (removal_at <= pump_.now()) receiver_.tidy();
         if (!receiver_.has_unremoved()) removal_at = instant::max();
         else removal_at = std::min(removal_at, pump_.now() + 3 * options_.core.election_timeout);
     }
-    void save_for_members() {
-        if (!is_saving()) schedule_.ask();
+    /// No regular snapshot clears a failure from the status, so it goes if nobody has tried again.
+    instant failure_expiry() const {
+        return failure_ ? next_try_ + options_.core.election_timeout : instant::max();
+    }
+    /// Unlike a caller's snapshot, this one does not wait until the log that was found at the start
+    /// is applied. Committing those entries may need the very member that waits for it.
+    void save_for(core::member_needs const& members) {
+        bool const is_needed = members.wants_snapshot && !schedule_.newest().at.index;
+        schedule_.set_needed(is_needed && !is_saving());
+        if (!is_needed) return;
         auto const saved = bytes_saved();
         if (std::exchange(database_->saved_bytes, saved) < saved || database_->is_queued)
             pump_.step([](auto& core, auto&) { core.note_saving(); });
@@ -593,12 +621,17 @@ private:
         if (must_leave) leave_slowest();
         bool const is_lent =
             pump_.now() < database_->snapshot_until || (lender_ && !lender_->is_idle());
-        bool const keeps = (is_sent && !must_leave) || is_lent ||
-                           syncs.synced().index < schedule_.newest().at.index;
-        if (!keeps) schedule_.begin({}, {});
+        auto const newest = schedule_.newest().at.index;
+        bool const keeps = (is_sent && !must_leave && !syncs.is_held_in_vain(newest, members)) ||
+                           is_lent || syncs.synced().index < newest;
+        if (newest && !keeps) {
+            syncs.measured(schedule_.newest().digest.bytes);
+            schedule_.begin({}, {});
+        }
         auto const upto = syncs.take_limit(base, machine_.applied(), members);
         pump_.step([&](auto& core, auto& effects) {
-            core.machine_synced(upto, bool{schedule_.newest().at.index}, effects);
+            if (!schedule_.newest().at.index) core.forget_snapshot(syncs.state_bytes());
+            core.machine_synced(upto, effects);
         });
     }
 

@@ -63,6 +63,12 @@ public:
         return log_.is_reached() && base < synced_.index &&
                (members.present <= base || members.wants_snapshot);
     }
+    /// Whether the host needs the space of the entries after this snapshot, and no member makes
+    /// progress with it. The host's limit may be below the group's, which is then never reached.
+    bool is_held_in_vain(log_index snapshot, core::member_needs const& members) const {
+        return asked_ != compaction_need::none && snapshot < synced_.index &&
+               members.receivers == core::member_needs::nothing;
+    }
     /// How far to compact now. A request for space lasts until a sync has ended, or none is needed.
     log_index take_limit(log_index base, log_index applied, core::member_needs const& members) {
         auto const need = asked_;
@@ -76,8 +82,11 @@ public:
 
     /// None before the first sync of this machine.
     log_id synced() const { return synced_; }
-    /// As the last sync has estimated it.
-    std::uint64_t state_bytes() const { return state_bytes_; }
+    /// A snapshot has shown the true size. Otherwise a low estimate would cause one save after
+    /// another for a full member that has no room for them.
+    void measured(std::uint64_t bytes) { underestimate_ = bytes - std::min(bytes, state_bytes_); }
+    /// As the last sync has estimated it, with that correction.
+    std::uint64_t state_bytes() const { return state_bytes_ + underestimate_; }
 
 private:
     std::uint64_t interval() const { return std::min(log_bytes_, log_.limit / 4); }
@@ -89,6 +98,7 @@ private:
     log_index previous_;         ///< of the sync before the last one
     std::uint64_t counted_ = 0;  ///< the bytes that were applied when the last sync began
     std::uint64_t state_bytes_ = 0;
+    std::uint64_t underestimate_ = 0;
     compaction_need asked_ = compaction_need::none;
     bool has_just_ended_ = false;
 };

@@ -55,4 +55,14 @@ BOOST_AUTO_TEST_CASE(silent_members_lose_their_entries_first_and_receivers_last)
     BOOST_TEST(limit(none, 1000, 20) == 60U);
 }
 
+BOOST_AUTO_TEST_CASE(a_snapshot_corrects_a_low_estimate) {
+    quorate::driver::sync_schedule s{100};
+    s.ended(1000);
+    s.measured(1500);
+    s.ended(1100);
+    BOOST_TEST(s.state_bytes() == 1600U);
+    s.measured(900);
+    BOOST_TEST(s.state_bytes() == 1100U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
