@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <quorate/observers/catalog_metrics.hpp>
 #include <quorate/observers/host_metrics.hpp>
 #include <quorate/service/machine/service_metrics.hpp>
 #include <sstream>
@@ -95,6 +96,8 @@ BOOST_AUTO_TEST_CASE(monitors_are_told_how_a_server_is) {
     quorate::host_status linked;
     linked.links.emplace_back();
     quorate::observers::put_host(of_others, linked);
+    quorate::observers::put_catalog(
+        of_others, {.phase = quorate::catalog_phase::settled, .is_complete = true});
     static constexpr quorate::service::machine_operations any_service;
     auto const all =
         scrape + of_others.take() + quorate::service::service_metrics{any_service}.text();
