@@ -72,8 +72,8 @@ BOOST_FIXTURE_TEST_CASE(the_calls_of_a_host_go_through_an_adopted_catalog, fixtu
     BOOST_TEST((create_all({9, 8}) == errc::request_invalid));
     auto const own = catalogs.at(1).status().group;
     BOOST_TEST(!at(1).find(own));
-    BOOST_TEST((completed([&](auto h) { at(1).async_drop(own, std::move(h)); }) ==
-               errc::wrong_group));
+    BOOST_TEST(
+        (completed([&](auto h) { at(1).async_drop(own, std::move(h)); }) == errc::wrong_group));
 
     // The log is cleaned many times meanwhile (rule: hosts-obey-one-catalog).
     for (std::uint64_t n = 0; n < 200; ++n) BOOST_REQUIRE(write(1, {2}, n));
@@ -127,8 +127,8 @@ BOOST_FIXTURE_TEST_CASE(mistakes_are_named, fixture) {
     BOOST_TEST((start(1, {.zone = "a b"}) == errc::option_invalid));
     BOOST_REQUIRE(!open(1));
     catalog late{at(1)};
-    BOOST_TEST((completed([&](auto h) { late.async_backup(std::move(h)); }) ==
-               errc::already_running));
+    BOOST_TEST(
+        (completed([&](auto h) { late.async_backup(std::move(h)); }) == errc::already_running));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
