@@ -16,7 +16,6 @@
 #include <quorate/cataloging/report_table.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/hosting/replica_set.hpp>
-#include <set>
 #include <utility>
 #include <vector>
 
@@ -44,7 +43,7 @@ public:
           suspended_{suspended} {}
 
     void on_replica(group_id group) {
-        if (is_reporting_) stale_.insert(group);
+        if (is_reporting_) table_.mark_stale(group);
         if (!log_.has(group)) suspended_.erase(group);
     }
     bool is_suspended(group_id group) const {
@@ -77,12 +76,10 @@ public:
     /// Adds the replicas that have changed. The outcomes come only with their effects.
     void fill(report_cursor after, report& out) {
         find_stale();
-        for (std::size_t i = 0; i < report_table::page_size && !stale_.empty(); ++i)
-            table_.put(describe(stale_.extract(stale_.begin()).value()));
-        table_.read(after, out);
-        for (auto const& [number, p] : orders_)
-            if (p->result && !out.has_more) out.outcomes[number] = *p->result;
-        out.has_more = out.has_more || !stale_.empty();
+        table_.refresh([this](group_id group) { return describe(group); });
+        if (table_.read(after, out))
+            for (auto const& [number, p] : orders_)
+                if (p->result) out.outcomes[number] = *p->result;
         forget_finished(old_changes_);
         out.host.has_old_orders = !old_changes_.empty();
     }
@@ -134,9 +131,6 @@ private:
     };
     using progress_pointer = std::shared_ptr<progress>;
 
-    /// Idle replicas that are looked at in each election timeout, in case one has changed unseen.
-    static constexpr std::size_t idle_per_round = 256;
-
     duration now() const { return replicas_.host().over->table().now(); }
     static void forget_finished(std::vector<progress_pointer>& all) {
         std::erase_if(all, [](auto const& p) { return p->result.has_value(); });
@@ -146,13 +140,11 @@ private:
 
     void find_stale() {
         if (!std::exchange(is_reporting_, true))
-            for (auto const group : log_.groups()) stale_.insert(stale_.end(), group);
+            for (auto const group : log_.groups()) table_.mark_stale(group);
         if (auto const own = log_.catalog().group) table_.put(describe(own));
-        if (now() < round_at_) return;
-        round_at_ = now() + times_.election;
-        for (auto const group : replicas_.host().over->take_active()) stale_.insert(group);
-        for (std::size_t i = 0; i < idle_per_round && (idle_ = table_.group_after(idle_)); ++i)
-            stale_.insert(idle_);
+        auto const take_active = [this] { return replicas_.host().over->take_active(); };
+        if (round_at_ <= now() && table_.begin_round(take_active))
+            round_at_ = now() + times_.election;
     }
     void add_configuration(hosting::group_image const& image, replica_report& r) const {
         auto const& stored = image.log.outline().configurations;
@@ -276,8 +268,6 @@ private:
     intervals times_;
 
     report_table table_;
-    std::set<group_id> stale_;  ///< their reports may be out of date
-    group_id idle_;
     duration round_at_{};
     bool is_reporting_ = false;  ///< not before the first poll
 

@@ -7,12 +7,13 @@
 #include <cstdint>
 #include <map>
 #include <quorate/cataloging/messages.hpp>
+#include <set>
 #include <utility>
 
 namespace quorate::inline v1::cataloging {
 
 /// A host's reports of its replicas, in the order of their last change. A reader gets only what is
-/// new to it, so idle groups cost no traffic. It keeps nothing about its readers. Pure.
+/// new to it, so idle groups cost no traffic. Each reader keeps its own cursor. Pure.
 class report_table {
 public:
     static constexpr std::size_t page_size = 1024;
@@ -24,10 +25,24 @@ public:
         auto const at = versions_.find(group);
         return at == versions_.end() ? nullptr : &by_version_.at(at->second);
     }
-    /// None after the last.
-    group_id group_after(group_id group) const {
-        auto const at = versions_.upper_bound(group);
-        return at == versions_.end() ? group_id{} : at->first;
+    /// The group's report may be out of date, until `refresh` has reached it.
+    void mark_stale(group_id group) { stale_.insert(group); }
+    /// Marks the groups that `take_active()` returns, and some others, as stale. Returns false, and
+    /// does nothing, while a reader has pages left. Otherwise a busy host with a slow disk would
+    /// mark groups faster than it reports them, and no reader would ever reach the end.
+    template <class F>
+    bool begin_round(F take_active) {
+        if (has_more_) return false;
+        for (auto const group : take_active()) stale_.insert(group);
+        for (std::size_t i = 0; i < idle_per_round && (idle_ = group_after(idle_)); ++i)
+            stale_.insert(idle_);
+        return true;
+    }
+    /// Replaces up to a page of stale reports by `describe(group_id)`.
+    template <class F>
+    void refresh(F describe) {
+        for (std::size_t i = 0; i < page_size && !stale_.empty(); ++i)
+            put(describe(stale_.extract(stale_.begin()).value()));
     }
     void put(replica_report now) {
         auto const* const before = find(now.group);
@@ -38,7 +53,8 @@ public:
         by_version_.emplace_hint(by_version_.end(), version_, std::move(now));
         if (page_size + versions_.size() / 2 < absent_) forget_absent();
     }
-    void read(report_cursor after, report& out) const {
+    /// Adds the next page. Returns true if the reader then has all reports that were put.
+    bool read(report_cursor after, report& out) {
         out.after = after.session == session_ ? after : report_cursor{session_};
         out.version = out.after.version;
         auto at = by_version_.upper_bound(out.version);
@@ -46,10 +62,19 @@ public:
             out.replicas.push_back(at->second);
             out.version = at->first;
         }
-        out.has_more = at != by_version_.end();
+        has_more_ = out.has_more = at != by_version_.end() || !stale_.empty();
+        return at == by_version_.end();
     }
 
 private:
+    /// Idle replicas that each round looks at, in case one has changed unseen.
+    static constexpr std::size_t idle_per_round = 256;
+
+    /// None after the last.
+    group_id group_after(group_id group) const {
+        auto const at = versions_.upper_bound(group);
+        return at == versions_.end() ? group_id{} : at->first;
+    }
     static bool is_absent(replica_report const& r) { return r.state == replica_state::absent; }
     /// A reader may not have seen these deletions, so all readers begin again.
     void forget_absent() {
@@ -65,6 +90,9 @@ private:
     std::size_t absent_ = 0;
     std::map<group_id, std::uint64_t> versions_;
     std::map<std::uint64_t, replica_report> by_version_;
+    std::set<group_id> stale_;
+    group_id idle_;          ///< the last one that a round has looked at
+    bool has_more_ = false;  ///< as in the last page
 };
 
 }  // namespace quorate::inline v1::cataloging

@@ -50,7 +50,9 @@ public:
         duration complete_at{};  ///< its reports have everything that happened before this
 
         report_cursor cursor{};
-        std::uint64_t answered = 0;           ///< the number of the last poll that it has answered
+        std::uint64_t answered = 0;  ///< the number of the last poll that it has answered
+        /// When it was asked for the first page, while further pages follow.
+        std::optional<duration> reading_since{};
         std::optional<duration> polled_at{};  ///< none: the next poll is due at once
         bool is_polled = false;               ///< a poll is in flight
     };
@@ -135,7 +137,9 @@ public:
             if (hosts_.contains(id)) add(id, address);
         if (r.has_more) c.polled_at.reset();
         else if (!std::exchange(c.responds, true)) c.responds_since = now_;
-        if (!r.has_more && !r.host.has_old_orders) c.complete_at = r.id.sent_at;
+        auto const since = std::exchange(c.reading_since, {}).value_or(r.id.sent_at);
+        if (r.has_more) c.reading_since = since;
+        else if (!r.host.has_old_orders) c.complete_at = since;
         return true;
     }
 

@@ -38,6 +38,27 @@ BOOST_AUTO_TEST_CASE(lost_and_repeated_pages_give_what_the_host_has) {
     BOOST_TEST((seen.groups().size() == 10 && seen.hosts().at({1}).stored == 10));
 }
 
+// Each poll takes so long that a new round is due.
+BOOST_AUTO_TEST_CASE(a_reader_reaches_the_end_although_all_groups_stay_active) {
+    report_table table{1};
+    survey seen{times, {}};
+    seen.add({1});
+    std::vector<group_id> active;
+    for (std::uint64_t g = 1; g <= 2500; ++g) active.push_back({g});
+    for (duration now = 1s; now <= 6s; now += 1s) {
+        seen.advance(now);
+        auto const p = seen.next_poll({1}, {}).value();
+        report r{p.id};
+        BOOST_TEST(table.begin_round([&] { return active; }) == (now == 1s || now == 4s));
+        table.refresh([](group_id g) { return replica_report{g, replica_state::current}; });
+        table.read(p.after, r);
+        seen.take({1}, r);
+        BOOST_TEST(seen.responds({1}) == (3s <= now));
+    }
+    BOOST_TEST(seen.groups().size() == 2500U);
+    BOOST_TEST((seen.hosts().at({1}).complete_at == 4s));  // when the round began
+}
+
 // (rule: new-catalogs-survey-first)
 BOOST_AUTO_TEST_CASE(each_named_host_reports_twice_or_is_gone) {
     scene s{"---"};
