@@ -76,7 +76,8 @@ public:
             {.what = verb::create, .groups = groups.ranges(), .replicas = replicas, .waits = true});
     }
     /// Destroys those of the groups that exist. Their numbers cannot be used again. Completes when
-    /// no host that responds has a replica. The other hosts delete theirs when they return.
+    /// no host that responds has a replica. The other hosts delete theirs when they return. Fails
+    /// with outcome_unknown if one of the numbers is live by then, as after a restore.
     template <class Token = default_token>
     auto async_destroy(group_set const& groups, Token&& token = default_token()) {
         return call<Token>(token,
@@ -104,7 +105,7 @@ public:
     /// After a restore or a recovery of these groups on that host: its copies replace the groups
     /// that the catalog knows under these numbers, whose replicas are deleted. Errors:
     /// node_not_found, wrong_group (it has none of them), configuration_invalid (a group that would
-    /// be deleted has a leader).
+    /// be deleted has a leader or a quorum).
     template <class Token = default_token>
     auto async_choose_copy(group_set const& groups, node_id on, Token&& token = default_token()) {
         return call<Token>(token,

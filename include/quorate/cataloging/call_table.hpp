@@ -114,12 +114,18 @@ private:
             return reply{
                 {code, r.obstacle.text + "; the creation continues until the group is destroyed"}};
         if (r.remaining != 0) return std::nullopt;
-        std::uint64_t live = 0;
-        for (auto const& range : e.asked.groups)
-            live += e.asked.what == verb::create ? size_of(range) : 0;
-        // Otherwise a rebuilt catalog has forgotten the request, which is then sent again.
         auto result = std::exchange(e.recorded, {});
-        return r.changed == live ? result : std::nullopt;
+        if (e.asked.what == verb::destroy) {
+            if (r.changed == 0) return result;
+            // To send the request again could destroy a group that was restored or created since.
+            return reply{{errc::outcome_unknown,
+                          "some of these groups are live again; check them before you repeat the "
+                          "request"}};
+        }
+        std::uint64_t asked = 0;
+        for (auto const& range : e.asked.groups) asked += size_of(range);
+        // Otherwise a rebuilt catalog has forgotten the creation, which is then sent again.
+        return r.changed == asked ? result : std::nullopt;
     }
     static failure timeout_of(entry const& e) {
         auto const what = e.asked.what;

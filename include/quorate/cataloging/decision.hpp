@@ -45,9 +45,13 @@ inline step adopt(group_view const& g) {
     for (auto const& r : g.replicas)
         if (g.is_unknown(r) && (!found || found->configured < r.configured)) found = &r;
     if (!found) return {};
-    for (auto const& r : g.replicas)
-        if (r.cluster && r.cluster != found->cluster && !g.all.known.has_ended(g.group, r.cluster))
-            return conflict(*found);
+    auto const is_rival = [&](seen_replica const& r) {
+        return r.cluster && r.cluster != found->cluster &&
+               !g.all.known.has_ended(g.group, r.cluster);
+    };
+    // A survey waits for the operator. Later, one copy is recorded and the others are suspended.
+    if (!g.all.known.set.is_surveyed && std::ranges::any_of(g.replicas, is_rival))
+        return conflict(*found);
     return step::record(record_as_live(g, *found));
 }
 

@@ -201,6 +201,16 @@ private:
                             {"group ", g.group.value, " has a leader on host ", r.host.value,
                              ", whose data would be deleted; leave the group out, or use force"})};
         }
+        // Such a group is between two leaders. The chosen host no longer votes in it.
+        auto const may_vote = [&](seat const& s) {
+            return s.who.id != chosen.host && g.health_of(s) <= seat_health::lagging;
+        };
+        if (chosen.cluster != g.uuid && g.guide && !request_.force &&
+            g.decides(g.guide->seats, g.guide->quorum, may_vote))
+            return {errc::configuration_invalid,
+                    codecs::concat({"group ", g.group.value,
+                                    " has a quorum on other hosts, whose data would be deleted; "
+                                    "leave the group out, or use force"})};
         auto const before = edits.size();
         for (auto const uuid : others)
             if (uuid && uuid != chosen.cluster && !all_.known.has_ended(g.group, uuid))

@@ -40,4 +40,12 @@ BOOST_FIXTURE_TEST_CASE(a_creation_that_a_rebuilt_catalog_has_forgotten_is_sent_
     }
 }
 
+BOOST_FIXTURE_TEST_CASE(a_destruction_spares_a_group_that_was_restored_while_it_waited, caller) {
+    calls.add(1, {.what = verb::destroy, .groups = {{1, 2}}, .waits = true}, 0s, false, {1}, out);
+    BOOST_TEST(!calls.on_answer({1}, {1, verb::destroy}, 0s));
+    BOOST_TEST((sent_at(1s) == verb::progress));
+    auto const result = calls.on_answer({1}, {1, verb::progress, {.changed = 1}}, 1s);
+    BOOST_TEST((result && result->error.code == errc::outcome_unknown));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -47,6 +47,15 @@ BOOST_AUTO_TEST_CASE(a_group_that_the_catalog_lacks_is_recorded_and_not_deleted)
     }
 }
 
+BOOST_AUTO_TEST_CASE(of_two_unknown_copies_one_is_suspended) {
+    scene s{"--", {1}};
+    s.all.known.groups = {};
+    s.add(2, other);
+    BOOST_REQUIRE(s.next().kind == step_kind::record);
+    s.commit(s.next().edits);
+    BOOST_TEST(s.orders(order_kind::suspend, 2));
+}
+
 BOOST_AUTO_TEST_CASE(an_empty_replica_of_an_unknown_number_is_deleted_only_while_it_is_empty) {
     scene s{"-", {}};
     s.all.known.groups = {};
