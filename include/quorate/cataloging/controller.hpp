@@ -165,6 +165,8 @@ private:
                 seen_.forget_replicas(id);
             auto now = condition_of(id, c);
             host_condition& held = all_.hosts[id];
+            // A busy host is low on space again before each compaction.
+            if (std::exchange(held.is_low, now.is_low) != now.is_low) work_.examine_all_later();
             if (now == held) continue;
             if (now.health != held.health && now.is_admitted &&
                 now.record.state != host_state::gone && now.health != host_health::starting)
@@ -196,7 +198,8 @@ private:
     }
     /// (rule: silence-halts-placement)
     void judge_silence(effects& out) {
-        has_examined_ = !obstacle_ && (has_examined_ || work_.is_complete());
+        // A pass over many groups is slow, and a host that keeps restarting always asks for more.
+        has_examined_ = !obstacle_ && work_.knows_loads();
         std::size_t hosts = 0;
         std::size_t silent = 0;
         bool is_calm = true;
@@ -262,7 +265,8 @@ private:
         if (verb::adopt <= r.what)
             return reply{{errc::request_invalid, "a host carries this out itself"}};
         if (r.what == verb::status) return reply{.status = status()};
-        bool const may_come_early = r.what == verb::set_hosts || r.what == verb::choose_copy;
+        bool const may_come_early =
+            r.what == verb::set_hosts || (r.what == verb::choose_copy && !obstacle_);
         if (all_.known.set.is_surveyed ? !has_examined_ : !may_come_early)
             return reply{{errc::leader_not_ready, "the catalog is not ready: " + status().text}};
         if (r.what == verb::progress) return summarize().progress(r.groups);

@@ -49,7 +49,8 @@ std::size_t add_seats(group_view const& g, std::vector<seat>& seats, std::size_t
             std::ranges::none_of(seats, [&](seat const& s) { return s.who.id == each.first; }) &&
             fits(each.first, each.second))
             free.push_back(each.second.as_candidate(each.first));
-    if (count < free.size()) std::erase_if(free, [&](auto const& c) { return c.id == g.avoided; });
+    for (auto const id : g.avoided)
+        if (count < free.size()) std::erase_if(free, [&](auto const& c) { return c.id == id; });
     auto const chosen = hosting::choose_hosts(g.group, std::move(free), count, std::move(zones));
     for (auto const id : chosen)
         seats.push_back({.who = {id, {}}, .witness = g.all.host(id).witness()});

@@ -4,6 +4,7 @@
 #define QUORATE_CATALOGING_RECORDS_HPP
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -111,12 +112,15 @@ public:
         if (at == by_last_.end() || group.value < at->second.range.first) return nullptr;
         return &at->second.record;
     }
-    /// The lowest number above `after` that is live or being created; none if there is none.
-    group_id next(group_id after) const {
-        for (auto at = by_last_.upper_bound(after.value); at != by_last_.end(); ++at)
-            if (at->second.record.state != group_state::destroyed)
-                return {std::max(at->second.range.first, after.value + 1)};
-        return {};
+    /// The lowest number above `after` that is live or being created, or `limit` if that is lower
+    /// or there is no such number. The search ends at `limit`, unless that is none.
+    group_id next(group_id after, group_id limit) const {
+        for (auto at = by_last_.upper_bound(after.value); at != by_last_.end(); ++at) {
+            group_id const first{std::max(at->second.range.first, after.value + 1)};
+            if (limit && limit <= first) break;
+            if (at->second.record.state != group_state::destroyed) return first;
+        }
+        return limit;
     }
     /// Calls `f(group_range, group_record const*)` for each part of these valid ranges, in order.
     /// The record is null for unused numbers.
@@ -133,8 +137,8 @@ public:
             if (r.first <= r.last) f(r, nullptr);
         }
     }
-    std::uint64_t count(group_state state,
-                        std::vector<group_range> const& among = group_set::all().ranges()) const {
+    std::uint64_t count(group_state state) const { return counts_[index_of(state)]; }
+    std::uint64_t count(group_state state, std::vector<group_range> const& among) const {
         std::uint64_t sum = 0;
         for_each(among, [&](group_range r, group_record const* record) {
             if (record && record->state == state) sum += size_of(r);
@@ -142,9 +146,13 @@ public:
         return sum;
     }
 
-    /// Ignores an invalid range, so that no log entry can stop the replicas.
+    /// Ignores an invalid edit, so that no log entry can stop the replicas.
     void assign(edits::groups e) {
-        if (!is_valid({e.range})) return;
+        if (!is_valid({e.range}) || !is_known(e.record.state)) return;
+        for_each({e.range}, [this](group_range r, group_record const* old) {
+            if (old) counts_[index_of(old->state)] -= size_of(r);
+        });
+        counts_[index_of(e.record.state)] += size_of(e.range);
         split_after(e.range.first - 1);
         split_after(e.range.last);
         auto const after =
@@ -174,6 +182,7 @@ public:
     }
 
 private:
+    static std::size_t index_of(group_state s) { return static_cast<std::size_t>(s); }
     void split_after(std::uint64_t number) {
         auto const at = by_last_.upper_bound(number);
         if (at == by_last_.end() || number < at->second.range.first) return;
@@ -182,6 +191,7 @@ private:
     }
 
     std::map<std::uint64_t, edits::groups> by_last_;
+    std::array<std::uint64_t, 3> counts_{};  ///< of the groups in each state
 };
 
 /// The catalog's state machine. It only stores what its leader has decided, so the replicas stay

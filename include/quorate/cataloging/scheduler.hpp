@@ -73,6 +73,8 @@ public:
     order_table const& orders_of(node_id id) { return orders_[id]; }
     /// Whether every group has been examined since the last call of `examine_all`.
     bool is_complete() const { return passes_due_ == 0; }
+    /// Whether every group has been examined at least once, so that the hosts' loads are known.
+    bool knows_loads() const { return knows_loads_; }
     bool is_working() const {
         return running_ != 0 || std::ranges::any_of(queues_, [](auto& q) { return !q.empty(); });
     }
@@ -80,6 +82,8 @@ public:
     bool has_plans() const { return !timers_.empty() || wants_pass_ || cursor_; }
 
     void examine_all() { passes_due_ = cursor_ ? 2 : 1; }
+    /// For a change that only improvements depend on. Nothing waits for that pass.
+    void examine_all_later() { wants_pass_ = true; }
     void examine(group_range r) {
         if (groups_per_call < size_of(r)) return examine_all();
         for (auto n = r.first; n <= r.last; ++n) seen_.changed().insert({n});
@@ -158,7 +162,7 @@ private:
         duration retry_at{};
         duration timer{};  ///< its key in `timers_`
         failure error{};
-        node_id avoided{};
+        std::vector<node_id> avoided{};
         std::uint32_t failures = 0;  ///< since it last needed no step
         std::uint32_t orders = 0;    ///< without an outcome
     };
@@ -188,10 +192,11 @@ private:
         }
         if (cursor_) return;
         if (passes_due_ != 0) --passes_due_;
+        knows_loads_ = true;
         pass_at_ = now_ + times_.election;
     }
     group_id group_after(group_id after) const {
-        auto next = all_.known.groups.next(after);
+        group_id next;
         auto const consider = [&](auto const& table) {
             auto const at = table.upper_bound(after);
             if (at != table.end() && (!next || at->first < next)) next = at->first;
@@ -199,7 +204,7 @@ private:
         consider(entries_);
         consider(seen_.groups());
         consider(all_.known.first_entries);
-        return next;
+        return all_.known.groups.next(after, next);
     }
 
     /// Updates the group's figures and queues. Returns the step that it could begin now.
@@ -214,7 +219,7 @@ private:
         if (is_done) {
             e.error = {};
             e.failures = 0;
-            e.avoided = {};
+            e.avoided.clear();
         }
         if (next.kind == step_kind::obstacle || e.error) troubled_.insert(group);
         else troubled_.erase(group);
@@ -292,8 +297,10 @@ private:
             e.retry_at = now_ + (1U << std::min(e.failures++, 6U)) * times_.election;
         bool const blames_target = why.code == errc::node_not_found ||
                                    why.code == errc::catch_up_failed || why.code == errc::host_full;
-        if (o.what == order_kind::prepare) e.avoided = host;
-        else if (blames_target) e.avoided = o.to;
+        auto const blamed = o.what == order_kind::prepare ? host : blames_target ? o.to : node_id{};
+        if (!blamed) return;
+        std::erase(e.avoided, blamed);
+        e.avoided.insert(e.avoided.begin(), blamed);
     }
 
     situation& all_;
@@ -310,6 +317,7 @@ private:
     duration pass_at_{};
     int passes_due_ = 1;
     bool wants_pass_ = false;
+    bool knows_loads_ = false;
 
     std::array<std::set<group_id>, static_cast<std::size_t>(step_kind::none)> queues_;
     std::map<node_id, order_table> orders_;

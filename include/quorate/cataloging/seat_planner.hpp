@@ -169,7 +169,7 @@ private:
         if (h.health != host_health::working) return {};
         if (h.witness() != s.witness || (h.is_full && !g_.is_catalog())) return replace_failed(s);
         // A replica on a host that is being drained is better than none.
-        if (id == g_.avoided || !h.is_active())
+        if ((!g_.avoided.empty() && id == g_.avoided.front()) || !h.is_active())
             if (auto elsewhere = replace_failed(s); elsewhere.is_possible()) return elsewhere;
         if (!g_.on(id)) return step::local({id}, {order_kind::prepare, g_.group});
         auto const* const empty = g_.empty_on(id);

@@ -159,9 +159,9 @@ struct group_view {
     seen_replica const* leader = nullptr;  ///< null unless its report may be up to date
     seen_replica const* guide = nullptr;   ///< the leader, or else the newest configuration
 
-    node_id avoided;               ///< the last attempt with this host has failed
-    bool is_quiet = true;          ///< its configuration has not changed for `stable_after`
-    bool is_long_stopped = false;  ///< a replica has been stopped for `dead_after`
+    std::span<node_id const> avoided;  ///< attempts with these hosts have failed, the latest first
+    bool is_quiet = true;              ///< its configuration has not changed for `stable_after`
+    bool is_long_stopped = false;      ///< a replica has been stopped for `dead_after`
 };
 
 /// Steps of one kind wait in one queue, and share a limit.

@@ -42,6 +42,21 @@ BOOST_AUTO_TEST_CASE(ranges_agree_with_one_record_for_each_number) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(counts_and_searches_skip_destroyed_groups) {
+    using enum group_state;
+    group_table table;
+    table.assign({{1, 10}, {creating}});
+    table.assign({{3, 12}, {live}});
+    table.assign({{2, 6}, {destroyed}});
+    BOOST_TEST((table.count(creating) == 1 && table.count(live) == 6));
+    BOOST_TEST(table.count(destroyed) == 5U);
+    BOOST_TEST(table.next({1}, {}).value == 7U);
+    BOOST_TEST(table.next({1}, {4}).value == 4U);
+    BOOST_TEST(table.next({7}, {20}).value == 8U);
+    BOOST_TEST(table.next({12}, {20}).value == 20U);
+    BOOST_TEST(!table.next({12}, {}));
+}
+
 BOOST_AUTO_TEST_CASE(invalid_ranges_change_nothing) {
     group_table table;
     for (group_range const r : {group_range{0, 3}, {5, 4}, {1, UINT64_MAX}}) table.assign({r, {}});

@@ -61,4 +61,29 @@ BOOST_FIXTURE_TEST_CASE(each_failure_doubles_the_pause, repairs) {
     }
 }
 
+BOOST_FIXTURE_TEST_CASE(a_repair_tries_every_host_before_it_repeats_one, repairs) {
+    for (std::uint64_t const id : {5U, 6U}) host(id) = host(4);
+    host(4).replicas = 100;
+    host(6).replicas = 50;
+    all.known.groups.assign({{2, 10}, {group_state::destroyed, base}});
+    duration now{};
+    for (std::uint64_t const target : {5U, 6U, 4U, 5U}) {
+        BOOST_REQUIRE(moves_at(now += 1min) == 1);
+        for (auto const& [number, o] : work.orders_of({1}))
+            if (o.what == order_kind::change) BOOST_TEST(o.to.value == target);
+        fail_all();
+    }
+}
+
+// As when a host keeps restarting.
+BOOST_FIXTURE_TEST_CASE(the_loads_become_known_although_no_pass_is_the_last, repairs) {
+    all.known.groups.assign({{11, 3000}, {group_state::live, base}});
+    for (duration now = 1s; now <= 3s; now += 1s) {
+        BOOST_TEST(!work.knows_loads());
+        work.examine_all();
+        work.advance(now);
+    }
+    BOOST_TEST((work.knows_loads() && !work.is_complete()));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
