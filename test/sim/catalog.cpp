@@ -3,6 +3,7 @@
 
 // Fleets in which every host has a catalog.
 
+#include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstddef>
@@ -268,6 +269,24 @@ BOOST_AUTO_TEST_CASE(a_host_that_was_declared_gone_deletes_what_was_destroyed_or
     f.create(1);
     f.end();
     BOOST_TEST(f.at(n).node->groups().empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_silent_host_counts_as_gone_only_when_its_replicas_are_replaced) {
+    for (std::size_t const hosts : {3U, 4U}) {
+        settled_fleet f{{.hosts = hosts, .listed = hosts, .remove_after = 3 * dead_after}};
+        auto const is_listed = [&, n = other_member(f, 1)] {
+            auto const all = f.catalog(f.catalog_leader()).status().hosts;
+            return std::ranges::any_of(all, [&](catalog_host const& h) {
+                return h.id.value == n && h.state != host_state::gone;
+            });
+        };
+        f.stop(other_member(f, 1));
+        f.run_for(2 * dead_after);
+        BOOST_TEST(is_listed());
+        f.run_for(3 * dead_after);
+        BOOST_TEST(is_listed() == (hosts == 3));
+        BOOST_TEST(f.failure() == "");
+    }
 }
 
 // (rule: catalog-passes-limits)

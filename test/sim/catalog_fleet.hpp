@@ -40,6 +40,7 @@ struct layout {
     std::uint32_t moves_max = 32;
     std::uint64_t snapshot_log_bytes = 4096;
     duration disk_most = milliseconds{3};
+    duration remove_after{};
 
     sim::fleet_options options() const {
         sim::fleet_options o;
@@ -216,6 +217,7 @@ private:
                           .catalog_replicas = plan.catalog_replicas,
                           .stable_after = stable_after,
                           .dead_after = dead_after,
+                          .remove_after = plan.remove_after,
                           .moves_max = plan.moves_max};
         for (std::size_t k = 1; k <= plan.listed; ++k)
             o.hosts.push_back({{k}, sim::network::address_of(k), 0, is_witness_host(k)});
