@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_PROCESS_RESTORE_HPP
 
 #include <cstdio>
+#include <filesystem>
 #include <functional>
 #include <optional>
 #include <quorate/backups/restore.hpp>
@@ -17,6 +18,7 @@
 #include <quorate/service/process/progress_line.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
+#include <system_error>
 #include <utility>
 #ifndef _WIN32
 #include <sys/stat.h>
@@ -54,7 +56,9 @@ inline driver::hosted_machine make_offline_machine(offline_machine_maker const& 
 /// there one if a durable machine ignores the scratch directory and opens a database with data.
 inline failure load_on_trial(offline_machine_maker const& make, process_options const& o,
                              backups::trial_state const& s) {
-    if (auto f = log_stores::system_files{}.make_directory(s.scratch_directory)) return f;
+    std::error_code ec;  // the directory is not synced, because a host makes one for each group
+    std::filesystem::create_directories(codecs::to_path(s.scratch_directory), ec);
+    if (ec) return {errc::store_io, "cannot create " + s.scratch_directory + ": " + ec.message()};
     std::optional<driver::hosted_machine> machine;
     auto const thrown = driver::call_machine(
         [] { return ""; }, [&] { machine = make_offline_machine(make, o, s.scratch_directory); });
