@@ -232,7 +232,7 @@ template <class Policies, class Options>
 auto make_type_record([[maybe_unused]] Options const& o,
                       [[maybe_unused]] machine_traits const& machine) {
     constexpr bool has_disk = Policies::log_store::blocking;
-    if constexpr (requires { o.store.log->types().view(); })
+    if constexpr (requires { o.store.log->types().view(machine); })
         return o.store.log->types().view(machine);
     else if constexpr (has_disk && requires { o.store.files; })
         return type_record_in(o.store, o.store.files, machine);

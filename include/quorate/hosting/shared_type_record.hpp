@@ -31,7 +31,7 @@ public:
     /// outlive it.
     class replica_view {
     public:
-        explicit replica_view(shared_type_record& shared, bool is_covered = true)
+        replica_view(shared_type_record& shared, bool is_covered)
             : shared_{&shared}, is_covered_{is_covered} {}
 
         static failure open(incarnation) { return {}; }
@@ -72,7 +72,6 @@ public:
             });
         else return {};
     }
-    replica_view view() { return replica_view{*this}; }
     /// The commands of a catalog are not the program's, so they must not extend the record.
     replica_view view(driver::machine_traits const& machine) {
         return replica_view{*this, machine.fingerprint == fingerprint_};

@@ -40,8 +40,8 @@ class served_host {
         std::same_as<typename Policies::observer, host_observer> &&
             std::same_as<typename Policies::executor, boost::asio::io_context::executor_type>,
         "serve_groups: derive the policies from quorate::serve_groups_policies, and keep its "
-        "executor "
-        "and its observer. To use other policies, run the host yourself with quorate::server");
+        "executor and its observer. To use other policies, run the host yourself with "
+        "quorate::server");
 
 public:
     using policies = Policies;
@@ -87,6 +87,7 @@ public:
 
     failure open_port(server_options options, opened_port& out) const {
         options.catalog = catalog_routes(host_.catalog);
+        if (options.hints.join == "--join") options.hints.join = "--name " + flags_.name;
         using node_engine = typename hosting::host_engine<Policies>::node_engine;
         replica_lookup<node_engine> find = [engine = host_.engine](group_id group) {
             auto const replica = engine->board().find(group);
