@@ -410,6 +410,9 @@ tests:
       - {series: 'quorate_catalog_phase{job="quorate-3", phase="working"}', values: '1x70'}
       - {series: 'quorate_catalog_groups_in_trouble{job="quorate-3", trouble="degraded"}', values: '9x70'}
     alert_rule_test:
+      - {eval_time: 4m, alertname: QuorateCatalogInactive}
+      - {eval_time: 55m, alertname: QuorateCatalogWaits}
+      - {eval_time: 4m, alertname: QuorateGroupsUnavailable}
       - eval_time: 65m
         alertname: QuorateCatalogInactive
         exp_alerts:

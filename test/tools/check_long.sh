@@ -8,7 +8,7 @@
 
 list_long_parts() {
     sed -n 's/^run_\(\w*\)() { # /\1 /p' "${BASH_SOURCE[0]}" |
-        while read -r part text; do printf '%-14s%s\n' "$part" "$text"; done
+        while read -r part text; do printf '%-17s%s\n' "$part" "$text"; done
 }
 mapfile -t long_parts < <(list_long_parts | cut -d' ' -f1)
 
