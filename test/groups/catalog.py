@@ -349,8 +349,29 @@ def witness(f: Fleet, _: argparse.Namespace) -> None:
     await_members(3, 4, 5)
 
 
+def duplicate(f: Fleet, _: argparse.Namespace) -> None:
+    """An empty host is started with the ID of host 3. It replaces host 3 only after that hangs."""
+    f.start(1, 2, 3)
+    f.await_ready()
+    f.ctl(f"create 1-{GROUPS}")
+    f.ctl("autopilot wait")
+    second = f.servers[4]
+    second.command[second.command.index("--id") + 1] = "3"
+    founders = ",".join(f"{n}={f.servers[n].peer}" for n in (1, 2))
+    second.start("--found", founders, *FAST)
+    wait_until(lambda: "waiting for a connection to host 1" in second.output.read_text(),
+               "the second host to complain, which takes far longer than --stable-after")
+    expect(f.servers[1].output.read_text().count("ignoring a second host 3") == 1, "the warning")
+    expect([second.status()["groups"], f.servers[3].status()["groups"]] == [0, GROUPS], "replicas")
+    expect(not any("host 3 is silent" in s.output.read_text() for s in f.trial.running), "a link")
+    f.write(range(1, GROUPS + 1))
+    f.trial.running.pop().process.send_signal(signal.SIGSTOP)
+    wait_until(lambda: second.status()["groups"] == GROUPS and send(second.at, "/ready")[0] == 200,
+               "the second host to replace the first")
+
+
 def main() -> None:
-    parts = {part.__name__: part for part in (operate, rebuild, adopt, protect, witness)}
+    parts = {part.__name__: part for part in (operate, rebuild, adopt, protect, witness, duplicate)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")

@@ -75,7 +75,7 @@ public:
     /// operation.
     template <class Request, class... Arguments>
     void post(Request request, Arguments... arguments) {
-        auto call = [self = this->shared_from_this(), request,
+        auto call = [self = this->shared_from_this(), request = std::move(request),
                      ... all = std::move(arguments)]() mutable {
             std::invoke(request, *self, std::move(all)...);
         };
@@ -264,7 +264,9 @@ private:
                     },
                 .lacks = [this](group_id group) { return replicas_->lacks(group); },
                 .on_host_message = catalog_ ? catalog_->on_message : nullptr,
-                .on_tick = catalog_ ? catalog_->on_tick : nullptr};
+                .on_tick = catalog_ ? catalog_->on_tick : nullptr,
+                .on_duplicate = [this](peer_identity const& second,
+                                       link const& l) { report_duplicate(second, l); }};
     }
     disk_health check_disk() {
         log_->check_snapshot_jobs(options_.clock.now());
@@ -341,6 +343,13 @@ private:
                             l.why ? ": " : "; check that it is running", l.why.text});
         events::notify(options_.observer, events::waiting{options_.id, text});
         notice(text);
+    }
+    void report_duplicate(peer_identity const& second, link const& running) {
+        notice(codecs::concat(
+            {"ignoring a second host ", second.who.id.value, " at ",
+             transports::printable(second.address), ", because the first still runs at ",
+             transports::printable(running.own_address),
+             "; stop the second, and give it another ID and an empty directory"}));
     }
 
     /// Goes on with the opening or the stop, if the replicas have come far enough.

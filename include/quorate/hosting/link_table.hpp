@@ -33,6 +33,9 @@ struct link {
     member_id who;                       ///< from the last handshake
     start_number start;                  ///< likewise
     announced_addresses announced;       ///< likewise
+    std::string own_address;             ///< likewise
+    incarnation duplicate;               ///< the last other store that has claimed this ID
+    std::uint32_t duplicate_calls = 0;   ///< open connections from such stores
     duration heard{};                    ///< when a frame last arrived, or the dial succeeded
     duration down_since{};
     failure why;                ///< of the last refused or failed dial
@@ -92,6 +95,24 @@ public:
     }
     void forget(node_id id) { links_.erase(id); }
 
+    /// Whether the caller claims the ID of a host that still runs with another store at another
+    /// address (rule: running-host-keeps-its-id).
+    bool is_duplicate(peer_identity const& peer) const {
+        auto const* const l = find(peer.who.id);
+        return l && l->is_up() && peer.answered_at.empty() && l->who != peer.who &&
+               l->own_address != peer.address;
+    }
+    /// Call it in place of `on_peer` for a duplicate. Returns true if its store is new.
+    bool on_duplicate(peer_identity const& peer) {
+        auto& l = links_.at(peer.who.id);
+        ++l.duplicate_calls;
+        return std::exchange(l.duplicate, peer.who.store) != peer.who.store;
+    }
+    /// Whether a frame from the host itself, and not from one of its groups, must be ignored.
+    bool is_from_duplicate(member_id from) const {
+        auto const* const l = find(from.id);
+        return l && l->duplicate_calls != 0 && l->who != from;
+    }
     /// A handshake with another host has succeeded, whichever side dialled. Returns false if the
     /// table has no room for that host.
     bool on_peer(peer_identity const& peer) {
@@ -106,6 +127,7 @@ public:
         l.who = peer.who;
         l.start = peer.start;
         l.announced = peer.announced;
+        l.own_address = peer.address;
         if (peer.answered_at.empty()) return true;
         l.is_dialled = true;
         l.heard = now_;
@@ -128,6 +150,11 @@ public:
     void on_lost(node_id id, bool dialled) {
         auto* const l = at(id);
         if (!l) return;
+        // If this was the running host's connection instead, that host closes the other one too.
+        if (!dialled && l->duplicate_calls != 0) {
+            --l->duplicate_calls;
+            return;
+        }
         if (dialled) l->is_dialled = false;
         go_down(id, *l);
     }
@@ -203,6 +230,7 @@ private:
         l.epoch = 0;
         l.down_since = now_;
         l.must_close = true;
+        l.duplicate_calls = 0;
         l.verified.clear();
         note_change(id);
     }

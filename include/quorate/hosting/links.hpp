@@ -70,6 +70,8 @@ struct link_listener {
     std::function<void(node_id from, bytes_view)> on_host_message{};
     /// Called at least once per heartbeat interval.
     std::function<void()> on_tick{};
+    /// A second process claims the ID of a running host, and is ignored. Called once for its store.
+    std::function<void(peer_identity const&, link const& running)> on_duplicate{};
 };
 
 /// The one transport endpoint of a host, which carries the messages of all its groups. It does the
@@ -370,7 +372,9 @@ private:
             if (c == of.cluster_) of.on_parcel(std::move(p));
         }
         void on_peer(peer_identity const& peer) {
-            if (peer.cluster != of.cluster_ || !of.table_.on_peer(peer)) return;
+            if (peer.cluster != of.cluster_) return;
+            if (of.table_.is_duplicate(peer)) return of.on_duplicate(peer);
+            if (!of.table_.on_peer(peer)) return;
             // The link is up for the other host as soon as a frame arrives.
             if (!peer.answered_at.empty()) of.pulse(peer.who);
             of.on_table_changed();
@@ -431,7 +435,12 @@ private:
 
     // ---- from the endpoint
 
+    void on_duplicate(peer_identity const& peer) {
+        if (table_.on_duplicate(peer) && listener_.on_duplicate)
+            listener_.on_duplicate(peer, *table_.find(peer.who.id));
+    }
     void on_parcel(parcel&& p) {
+        if (p.group == 0 && table_.is_from_duplicate(p.message.from)) return;
         auto const before = table_.version();
         if (disk_ == disk_health::hung || !table_.on_frame(p.message.from.id)) return;
         if (before != table_.version()) on_table_changed();

@@ -63,6 +63,25 @@ BOOST_FIXTURE_TEST_CASE(a_connection_to_an_earlier_run_does_not_bring_a_link_up,
     BOOST_TEST(settle() == "disconnect;connect h2:1;");
 }
 
+// (rule: running-host-keeps-its-id)
+BOOST_FIXTURE_TEST_CASE(a_second_host_with_the_same_id_waits_until_the_first_is_silent, one_link) {
+    bring_up(table, 2);
+    auto second = calling_host(2);
+    ++second.who.store.low;
+    BOOST_TEST(!table.is_duplicate(second));  // at the same address, the first cannot run any more
+    second.address = "elsewhere:1";
+    for (bool const is_new : {true, false}) {
+        BOOST_REQUIRE(table.is_duplicate(second));
+        BOOST_TEST(table.on_duplicate(second) == is_new);
+        BOOST_TEST((table.is_from_duplicate(second.who) && !table.is_from_duplicate(get().who)));
+        table.on_lost({2}, false);
+        BOOST_TEST(get().is_up());
+    }
+    table.on_duplicate(second);
+    table.advance(2s);
+    BOOST_TEST((!table.is_duplicate(second) && !table.is_from_duplicate(second.who)));
+}
+
 BOOST_FIXTURE_TEST_CASE(a_host_that_answers_but_never_calls_is_dialled_again, one_link) {
     table.on_peer(dialled_host(2));
     table.advance(1s);
