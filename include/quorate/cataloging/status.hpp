@@ -89,7 +89,7 @@ struct catalog_host {
     std::uint64_t replicas = 0;  ///< groups that have it as a member, or are moving to it
     std::uint64_t stored = 0;    ///< replicas on its disk, by its last report
     std::uint64_t leaders = 0;
-    /// The groups, counting the catalog, that would lose their quorum if it failed now.
+    /// The groups, counting the catalog, that would have no quorum if it failed now.
     std::uint64_t needed_by = 0;
 };
 

@@ -68,8 +68,8 @@ inline group_condition condition_of(group_view const& g) {
     return working < std::max(wanted, group_view::voters_in(seats)) ? degraded : fine;
 }
 
-/// Adds the hosts and zones without which the group would have no quorum of working members.
-/// Precondition: it has a guide.
+/// Adds the hosts and zones without which the group would have no quorum of working members. A
+/// group that has lost its quorum needs all that are left. Precondition: it has a guide.
 inline void add_needs(group_view const& g, group_share& out) {
     auto const& seats = g.guide->seats;
     auto const zone_of = [&](seat const& s) -> auto& { return g.all.host(s.who.id).record.zone; };
@@ -116,7 +116,7 @@ inline group_share share_of(group_view const& g, std::vector<seat> const& planne
         h.is_awaited = may_heal && (g.health_of(s) == seat_health::missing ||
                                     !g.guide->is_committed || (g.guide->has_target && !s.votes));
     }
-    if (has_quorum) add_needs(g, out);
+    add_needs(g, out);
     return out;
 }
 

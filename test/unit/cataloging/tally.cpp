@@ -2,6 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <quorate/cataloging/tally.hpp>
+#include <string>
+#include <vector>
 #include "scene.hpp"
 
 BOOST_AUTO_TEST_SUITE(cataloging_tally)
@@ -25,6 +27,14 @@ BOOST_AUTO_TEST_CASE(it_knows_which_hosts_and_zones_are_needed) {
 
     sums.replace(held, {}, s.all);
     BOOST_TEST(sums.count(group_condition::degraded) + s.host(4).replicas + sums.zones["a"] == 0U);
+}
+
+BOOST_AUTO_TEST_CASE(a_group_without_a_quorum_needs_its_last_replica) {
+    scene s{"abc"};
+    s.host(1).health = s.host(2).health = host_health::dead;
+    auto share = share_of(s.view(), {});
+    BOOST_TEST((share.at({3}).is_needed && !share.at({1}).is_needed));
+    BOOST_TEST(share.needed_zones == std::vector<std::string>{"c"});
 }
 
 BOOST_AUTO_TEST_SUITE_END()
