@@ -75,6 +75,14 @@ def wrong_flags(trial: Trial) -> None:
     expect(not host.directory.exists(), "a refused start has made a directory")
 
 
+def too_many_first_groups(trial: Trial) -> None:
+    host = trial.servers[1]
+    found(trial, [1], "--create", "1-6000000")
+    host.start()
+    wait_until(lambda: "cannot create the first groups" in host.status("/v1/catalog")["text"],
+               "the reason in the status")
+
+
 def life_of_one_host(trial: Trial) -> None:
     host, access, trace = trial.servers[1], trial.root / "access", trial.root / "trace"
     monitor = trial.servers[2].at
@@ -183,6 +191,8 @@ def main() -> None:
     with new_trial(given.server, given.quoratectl, 2, GROUPS) as trial:
         wrong_flags(trial)
         life_of_one_host(trial)
+    with new_trial(given.server, given.quoratectl, 1, GROUPS) as trial:
+        too_many_first_groups(trial)
     with new_trial(given.server, given.quoratectl, 4, GROUPS) as trial:
         shared_restore(trial, given.quorate_inspect)
     if given.sample:

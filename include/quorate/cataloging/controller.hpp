@@ -15,6 +15,7 @@
 #include <quorate/cataloging/summary.hpp>
 #include <quorate/cataloging/survey.hpp>
 #include <set>
+#include <string>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -112,7 +113,15 @@ private:
     };
 
     summary summarize() const { return {all_, seen_, work_, now_}; }
-    catalog_status status() const { return summarize().status(start_.self, obstacle_); }
+    catalog_status status() const {
+        auto s = summarize().status(start_.self, obstacle_);
+        if (s.phase == catalog_phase::settled && !first_refusal_.empty() &&
+            all_.known.groups.ranges() == 0) {
+            s.phase = catalog_phase::waiting;
+            s.text = first_refusal_;
+        }
+        return s;
+    }
 
     // ---- hosts
 
@@ -343,9 +352,10 @@ private:
         if (all_.catalog.replaces.empty() && all_.known.groups.count(group_state::live) == 0) {
             request const first{verb::create, all_.options.first_groups.ranges()};
             intent wanted{all_, seen_, first};
-            if (wanted.result.error)
-                out.lines.push_back(
-                    {"cannot create the first groups: " + wanted.result.error.text, true});
+            if (wanted.result.error) {
+                first_refusal_ = "cannot create the first groups: " + wanted.result.error.text;
+                out.lines.push_back({first_refusal_, true});
+            }
             all = take_some(wanted.edits);
         }
         if (all.empty()) all.emplace_back(switches{.is_surveyed = true});
@@ -379,6 +389,7 @@ private:
     bool has_begun_ = false;     ///< its first command and all of `start::founding` are committed
     bool has_examined_ = false;  ///< all groups once, so the loads are known
     bool has_first_groups_ = false;
+    std::string first_refusal_;  ///< why this leader could not create the first groups
 
     std::deque<waiting_call> calls_;
     std::set<std::pair<node_id, std::uint64_t>> queued_;

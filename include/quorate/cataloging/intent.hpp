@@ -86,7 +86,8 @@ private:
         });
         if (destroyed.count() != 0)
             return {errc::wrong_group, "the number of a destroyed group cannot be used again (" +
-                                           destroyed.name() + "); choose another one"};
+                                           destroyed.name() +
+                                           "); choose another one, or restore the group"};
         if (unused.empty()) return {};
         if (all_.catalog.group.value <= unused.back().last)
             return {errc::request_invalid,
@@ -125,8 +126,9 @@ private:
                                  wanted.replicas != 0 ? wanted.replicas : all_.options.replicas};
         room /= std::max({supply.servers + supply.witnesses, wanted.hosts.size(), std::size_t{1}});
         if (result.changed <= room) return {};
-        return {errc::host_full, codecs::concat({"the hosts have room for only ", room,
-                                                 " more groups; add hosts, or raise groups_max"})};
+        return {errc::host_full,
+                codecs::concat({"the hosts have room for only ", room,
+                                " more groups; add hosts, or raise groups_max (--max-groups)"})};
     }
 
     failure destroy() {

@@ -229,7 +229,7 @@ private:
         if (!g_.all.is_calm) return {};
         return {step_kind::obstacle, from->who.id,
                 "is being drained, but no other host can take its replica without making the "
-                "group less safe; add a host in its zone"};
+                "group less safe; add a host in its zone, or lower the number of replicas"};
     }
 
     // ---- what is only better

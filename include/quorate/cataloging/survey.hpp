@@ -171,8 +171,8 @@ private:
                 codecs::concat({"host ", id.value, c.address.empty() ? "" : " at ",
                                 transports::printable(c.address),
                                 c.is_foreign ? " obeys another catalog; rebuild the catalog"
-                                             : " has not reported; start it with a program that "
-                                               "has a catalog"})};
+                                             : " has not reported; check its address, and start "
+                                               "it with a program that has a catalog"})};
     }
     void put(node_id from, replica_report const& r) {
         if (!r.group || hosting::group_number_max < r.group.value) return;

@@ -166,8 +166,9 @@ struct group_referral {
 inline http_response referral_response(group_referral const& r) {
     auto const name = group_name(r.group);
     if (!r.host)
-        return rejection(404, {errc::wrong_group, "no host that responds has a replica of " + name +
-                                                      "; create it, or start its hosts"});
+        return rejection(404,
+                         {errc::wrong_group, "no host that responds has a replica of " + name +
+                                                 "; create or restore it, or start its hosts"});
     payloads::answer const m{.outcome = "rejected",
                              .error = std::string{error_name(errc::wrong_group)},
                              .text = "host " + std::to_string(r.asked.value) +
