@@ -122,8 +122,10 @@ public:
     template <class Token = default_token>
     auto async_adopt(std::vector<first_member> others, std::vector<node_id> gone,
                      Token&& token = default_token()) {
-        return call<Token>(
-            token, {.what = verb::adopt, .members = std::move(others), .hosts = std::move(gone)});
+        request r{verb::adopt};
+        r.members = std::move(others);
+        r.hosts = std::move(gone);
+        return call<Token>(token, std::move(r));
     }
     /// Replaces a catalog that has lost its quorum by one with a new UUID, from the hosts' reports
     /// and an optional backup. Only a backup has the destroyed numbers and the wanted numbers of
@@ -134,8 +136,10 @@ public:
     template <class Token = default_token>
     auto async_rebuild(std::vector<node_id> gone, std::vector<std::byte> backup,
                        Token&& token = default_token()) {
-        return call<Token>(
-            token, {.what = verb::rebuild, .hosts = std::move(gone), .bytes = std::move(backup)});
+        request r{verb::rebuild};
+        r.hosts = std::move(gone);
+        r.bytes = std::move(backup);
+        return call<Token>(token, std::move(r));
     }
     /// Gives the catalog's records, without the data of any group. Signature:
     /// void(error_code, std::vector<std::byte>).

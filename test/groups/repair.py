@@ -13,11 +13,13 @@ import pathlib
 import shutil
 import sys
 import time
+from collections.abc import Sequence
 
 sys.dont_write_bytecode = True
 from catalog import Fleet, send  # noqa: E402
 from hosts import Failure, wait_until  # noqa: E402
-from operation import Load, check, expect, in_parallel, new_trial, put, timed  # noqa: E402
+from operation import (Load, Server, Trial, check, expect, in_parallel, new_trial,  # noqa: E402
+                       put, timed)
 
 REPAIR_SECONDS = 120
 SHARE_TOLERANCE = 0.1
@@ -26,20 +28,20 @@ IDLE_KIB_MAX = 16  # among 100,000 groups
 
 
 class Hosts(Fleet):
-    def __init__(self, trial, flags):
+    def __init__(self, trial: Trial, flags: list[str]) -> None:
         super().__init__(trial)
         self.flags = flags
 
-    def start(self, *numbers, more=()):
+    def start(self, *numbers: int, more: Sequence[str] = ()) -> None:
         founders = ",".join(f"{n}={self.servers[n].peer}" for n in (1, 2, 3))
         for n in numbers:
             self.servers[n].start("--found", founders, *self.flags, *more)
             self.trial.running.append(self.servers[n])
 
-    def catalog(self):
+    def catalog(self) -> dict:
         return self.trial.running[0].status("/v1/catalog")
 
-    def replicas(self):
+    def replicas(self) -> dict[int, dict[int, dict]]:
         """What each running host lists, by group and host."""
         found = collections.defaultdict(dict)
         for server in self.trial.running:
@@ -50,24 +52,24 @@ class Hosts(Fleet):
                 after = page[-1]["group"]
         return found
 
-    def is_repaired(self):
+    def is_repaired(self) -> bool:
         if sum(s.status()["groups"] for s in self.trial.running) != 3 * self.trial.groups:
             return False
         return all(len(hosts) == 3 and not r["trouble"]
                    and [m["id"] for m in r["members"] if m["votes"]] == sorted(hosts)
                    for hosts in self.replicas().values() for r in hosts.values())
 
-    def shares(self):
+    def shares(self) -> tuple[list[int], list[int]]:
         all_hosts = [s.status() for s in self.trial.running]
         return [s["groups"] for s in all_hosts], [s["leading"] for s in all_hosts]
 
-    def is_balanced(self):
+    def is_balanced(self) -> bool:
         share = self.trial.groups / len(self.trial.running)
         return all(abs(count / (factor * share) - 1) <= SHARE_TOLERANCE
                    for factor, counts in zip((3, 1), self.shares(), strict=True)
                    for count in counts)
 
-    def await_repair(self, what, delay=0):
+    def await_repair(self, what: str, delay: int = 0) -> None:
         due = time.monotonic() + delay
         wait_until(lambda: self.is_balanced() and self.is_repaired(), what,
                    delay + REPAIR_SECONDS, 1)
@@ -81,7 +83,7 @@ class Hosts(Fleet):
               flush=True)
 
 
-def lose_the_catalog(f):
+def lose_the_catalog(f: Hosts) -> None:
     victims = [h["id"] for h in f.catalog()["hosts"] if h["catalog"]][:2]
     spared = [g for g, hosts in f.replicas().items() if not set(victims) <= set(hosts)]
     expect(len(spared) > f.trial.groups / 4, f"only {len(spared)} groups keep their quorum")
@@ -100,7 +102,7 @@ def lose_the_catalog(f):
     f.start(*victims)
 
 
-def repair(f, dead_after):
+def repair(f: Hosts, dead_after: int) -> None:
     trial = f.trial
     f.start(1, 2, 3, 4)
     f.await_repair("creation")
@@ -124,12 +126,12 @@ def repair(f, dead_after):
         in_parallel(trial.running, trial.writes, check)
 
 
-def cpu_seconds(server):
+def cpu_seconds(server: Server) -> float:
     fields = pathlib.Path(f"/proc/{server.process.pid}/stat").read_text().rsplit(")")[-1].split()
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
-def idle(f, seconds):
+def idle(f: Hosts, seconds: int) -> None:
     servers = f.trial.running
     with timed(f"{f.trial.groups} groups are created and settled"):
         f.start(1, 2, 3)
@@ -151,7 +153,7 @@ def idle(f, seconds):
     expect(max(cores) < IDLE_CORES_MAX, "idle groups take too much CPU time")
 
 
-def main():
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")

@@ -7,6 +7,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/sim/decision_rule.hpp>
 #include <quorate/sim/network.hpp>
 #include <set>
@@ -147,8 +148,8 @@ inline std::string judge_placement(decision_rule const& rule, true_hosts const& 
             if (m.id.value == n && all[n].runs && !works(all, m))
                 return "lacks its replica on" + host;
             if (std::string const why = reason_to_move(rule, all, m, n); !why.empty())
-                return "member " + std::to_string(m.id.value) + " " + why + ", and could move to" +
-                       host;
+                return codecs::concat(
+                    {"member ", m.id.value, " ", why, ", and could move to", host});
         }
     }
     return {};

@@ -258,7 +258,8 @@ private:
         if (is_idle() && serving().size() + has_lost_host_ == size() && has_catalog() &&
             dice.chance(4, 5))
             for (auto const m : old->now.voters)
-                if (2 * gone.size() < std::ssize(old->now.voters)) gone.insert(m.id.value - 1);
+                if (gone.size() < (std::ssize(old->now.voters) + 1) / 2)
+                    gone.insert(m.id.value - 1);
         bool has_server = false;
         for (std::size_t n = 1; n <= size(); ++n)
             has_server |= !gone.contains(n - 1) && !is_witness_host(n) && !fates[n].is_lost;

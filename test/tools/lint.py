@@ -38,7 +38,8 @@ WITH_HEADERS = "test/bench/", "test/support/simulated_engine.cpp"
 # So are these, each in a namespace of its own. Add a source here if its global names conflict.
 IN_NAMESPACE = ("example/outbox/", "example/shards/", "example/stock/stock.cpp",
                 "example/stock/stock2.cpp", "example/threads/", "test/embedding/node.cpp",
-                "test/fuzz/", "test/net/")
+                "test/fuzz/", "test/groups/client.cpp", "test/groups/sample.cpp",
+                "test/groups/separate_server.cpp", "test/net/")
 # These headers are read with the sources: their `counter` conflicts with that of the benchmarks.
 WITH_SOURCES = "test/node/"
 ENGINE = "include/quorate/driver/engine.hpp"

@@ -174,7 +174,7 @@ private:
     // ---- orders
 
     template <class F>
-    void interrupt(group_id group, F must_drop) {
+    void interrupt(group_id group, F const& must_drop) {
         replicas_.interrupt(group, [leader = std::weak_ptr{leader_}, must_drop] {
             return !leader.expired() && must_drop();
         });

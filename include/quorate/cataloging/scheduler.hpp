@@ -28,6 +28,7 @@ namespace quorate::inline v1::cataloging {
 /// One line about a membership change. `before` are the present members.
 inline std::string change_text(step const& s, std::vector<seat> const& before) {
     std::vector<node_id> ids;
+    ids.reserve(s.planned.size());
     for (auto const& m : s.planned) ids.push_back(m.who.id);
     std::ranges::sort(ids);
     auto const& o = s.what;
@@ -105,7 +106,7 @@ public:
         auto const may_move = [&] {
             return moves_.size() < all_.options.moves_max && copied_at_ <= now_ + burst;
         };
-        auto const start = [&](group_id g, step s) { start_order(g, std::move(s), out); };
+        auto const start = [&](group_id g, step const& s) { start_order(g, s, out); };
         for (auto const kind : {step_kind::local, step_kind::repair})
             if (queue(kind).erase(all_.catalog.group) != 0) take(all_.catalog.group, kind, start);
         take_while(step_kind::local, start,
@@ -263,21 +264,21 @@ private:
     /// The step is decided again, because the steps before it have changed the loads.
     template <class Begin>
     void take(group_id group, step_kind kind, Begin begin) {
-        auto next = examine(group);
+        auto const next = examine(group);
         if (next.kind != kind) return;
         queue(kind).erase(group);
         if (auto& e = entries_.at(group); !next.planned.empty()) {
             e.planned = next.planned;
             count(view_of(group, e), e);
         }
-        begin(group, std::move(next));
+        begin(group, next);
     }
     template <class Begin, class Condition>
     void take_while(step_kind kind, Begin begin, Condition has_room) {
         for (std::size_t i = 0; i < groups_per_call && !queue(kind).empty() && has_room(); ++i)
             take(*queue(kind).begin(), kind, begin);
     }
-    void start_order(group_id group, step s, effects& out) {
+    void start_order(group_id group, step const& s, effects& out) {
         auto& e = entries_.at(group);
         ++running_;
         e.orders = static_cast<std::uint32_t>(s.hosts.size());

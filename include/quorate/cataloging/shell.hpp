@@ -426,14 +426,13 @@ private:
     void create(group_id group, std::vector<first_member> members, quorum const& q,
                 std::uint64_t id, driver::plain_operation op) {
         auto const voters = static_cast<std::uint32_t>(std::ranges::size(q.members()));
-        begin(id,
-              {.what = verb::create,
-               .groups = group_set::only(group).ranges(),
-               .replicas = std::min(voters, replicas_max),
-               .members = std::move(members),
-               .bytes = formats::bytes_of(q),
-               .waits = true},
-              {{}, std::move(op), group});
+        request r{.what = verb::create,
+                  .groups = group_set::only(group).ranges(),
+                  .replicas = std::min(voters, replicas_max),
+                  .bytes = formats::bytes_of(q),
+                  .waits = true};
+        r.members = std::move(members);
+        begin(id, std::move(r), {{}, std::move(op), group});
     }
     void begin(std::uint64_t id, request r, caller c) {
         id += first_id_;

@@ -11,7 +11,7 @@ using namespace catalog_test;
 /// Whether the catalog accepts the choice of host 4's copy.
 bool chooses(scene const& s, bool force = false) {
     survey seen{times, {}};
-    for (auto const& r : s.replicas) answer_poll(seen, r.host.value, {.replicas = {r}});
+    for (auto const& r : s.replicas) answer_poll(seen, r.host.value, {.replicas = {report_of(r)}});
     request const r{.what = verb::choose_copy, .groups = {{7, 7}}, .hosts = {{4}}, .force = force};
     intent const wanted{s.all, seen, r};
     BOOST_TEST(wanted.edits.empty() == (wanted.result.error.code == errc::configuration_invalid));

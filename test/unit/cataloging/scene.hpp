@@ -98,6 +98,8 @@ struct scene {
     std::vector<seen_replica> replicas;
 };
 
+inline replica_report const& report_of(seen_replica const& r) { return r; }
+
 /// Polls a host, which answers with this report.
 inline bool answer_poll(survey& seen, std::uint64_t id, report r = {}) {
     seen.add({id});

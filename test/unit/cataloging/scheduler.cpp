@@ -20,7 +20,7 @@ struct repairs : scene {
                 r.group = {g};
                 r.cluster.low = base.low + g;
                 r.bytes = 1U << 20U;
-                answer_poll(seen, r.host.value, {.replicas = {r}});
+                answer_poll(seen, r.host.value, {.replicas = {report_of(r)}});
             }
     }
     std::size_t moves_at(duration now) {

@@ -64,7 +64,7 @@ BOOST_AUTO_TEST_CASE(each_named_host_reports_twice_or_is_gone) {
     scene s{"---"};
     survey seen{times, {}};
     auto const verdict = [&] { return seen.why_incomplete(s.all.known, 1s).code; };
-    answer_poll(seen, 1, {.replicas = {s.on(1)}});
+    answer_poll(seen, 1, {.replicas = {report_of(s.on(1))}});
     answer_poll(seen, 2);
     BOOST_TEST((verdict() == errc::node_not_found));
     s.all.known.hosts[{3}].state = host_state::gone;
