@@ -54,7 +54,7 @@ inline constexpr auto patience = 120s;
 
 /// Waits until `holds()`.
 template <class Condition>
-bool eventually(Condition holds) {
+bool eventually(Condition&& holds) {
     auto const end = std::chrono::steady_clock::now() + patience;
     for (; !holds(); std::this_thread::sleep_for(5ms))
         if (end < std::chrono::steady_clock::now()) return false;
