@@ -66,7 +66,7 @@ run_proof() { # repeats the proof with other seeds and without each guard, and c
     built demo spec_nodes && check side_by_side traces_of_nodes 1 -- traces_of_nodes 501
 }
 
-start_gcc() { configure gcc-release; } # CI has compiled the files with -fsyntax-only
+start_gcc() { configure gcc-release; } # CI has checked the programs and one suite
 run_gcc() { # builds with g++ and runs what CI runs with clang, against servers built with -O3
     built gcc-release servers && built gcc quick rest && test_stages gcc quick rest
     if [ -e build/gcc/bin/kv_rocksdb ]; then built gcc-release kv_rocksdb; fi

@@ -26,17 +26,19 @@ check_code() { # the first lines of each script say what it checks
     check test/tools/results_test.sh
 }
 
-# g++ reads all files that only clang builds in CI. Its base has none of quorate's headers, so it
-# finds a missing include of one. The long part `gcc` builds and runs these files.
+# g++ reads the libraries and programs that only clang builds in CI. Its base has none of quorate's
+# headers, so it finds a missing include of one. Of the test suites, it reads only `contract`. The
+# long part `gcc` builds and runs all these files.
 #
 # Defining its include guard hides the node's engine, which would take a third of the time. g++
 # compiles it in build/demo, and here for the default policies and for the least that a user writes.
 gcc_compiles_the_rest() {
     local files whole='contract|quorate_compiled'
+    local suites='/(client|hosts|net|node_tests|process|rocksdb|sqlite_machine|unit)\.dir/'
     files=$(objects gcc quick rest | grep -vxFf <(objects demo servers optimized)) &&
         compiling ninja -C build/gcc quorate_base || return 1
     # shellcheck disable=SC2046  # these paths have no spaces
-    flags=-DQUORATE_DRIVER_ENGINE_HPP compiles gcc $(grep -vE "$whole" <<<"$files") &&
+    flags=-DQUORATE_DRIVER_ENGINE_HPP compiles gcc $(grep -vE "$whole|$suites" <<<"$files") &&
         compiles gcc $(grep -E "$whole" <<<"$files")
 }
 
