@@ -92,7 +92,7 @@ public:
         judge_hosts(out);
         if (!obstacle_) work_.advance(now);
         judge_silence(out);
-        if (has_examined_) work_.start_orders(out);
+        if (has_examined()) work_.start_orders(out);
         if (!in_flight_) propose(out);
         if (has_begun_) send_polls(out);
     }
@@ -112,6 +112,8 @@ private:
         std::uint64_t last_order = 0;  ///< that was sent
     };
 
+    /// One pass is enough, because a host that keeps restarting always asks for another.
+    bool has_examined() const { return !obstacle_ && work_.knows_loads(); }
     summary summarize() const { return {all_, seen_, work_, now_}; }
     catalog_status status() const {
         auto s = summarize().status(start_.self, obstacle_);
@@ -207,8 +209,6 @@ private:
     }
     /// (rule: silence-halts-placement)
     void judge_silence(effects& out) {
-        // A pass over many groups is slow, and a host that keeps restarting always asks for more.
-        has_examined_ = !obstacle_ && work_.knows_loads();
         std::size_t hosts = 0;
         std::size_t silent = 0;
         bool is_calm = true;
@@ -276,7 +276,7 @@ private:
         if (r.what == verb::status) return reply{.status = status()};
         bool const may_come_early =
             r.what == verb::set_hosts || (r.what == verb::choose_copy && !obstacle_);
-        if (all_.known.set.is_surveyed ? !has_examined_ : !may_come_early)
+        if (all_.known.set.is_surveyed ? !has_examined() : !may_come_early)
             return reply{{errc::leader_not_ready, "the catalog is not ready: " + status().text}};
         if (r.what == verb::progress) return summarize().progress(r.groups);
         for (auto const& m : r.members) seen_.add(m.id, m.address);
@@ -345,7 +345,7 @@ private:
             if (auto r = record_for(id, c);
                 r && *r != all_.host(id).record && all.size() < hosts_max)
                 all.emplace_back(edits::host{id, std::move(*r)});
-        if (!has_examined_ || !all.empty()) return all;
+        if (!has_examined() || !all.empty()) return all;
         work_.take_edits(all, command_bytes);
         if (!all.empty() || all_.known.set.is_surveyed || !is_survey_done()) return all;
         // After a restore, an empty group would hide that one is missing.
@@ -386,8 +386,7 @@ private:
     duration now_ = start_.first.sent_at;
     std::map<node_id, host_times> times_;
     failure obstacle_{errc::leader_not_ready, {}};  ///< why it cannot decide anything yet
-    bool has_begun_ = false;     ///< its first command and all of `start::founding` are committed
-    bool has_examined_ = false;  ///< all groups once, so the loads are known
+    bool has_begun_ = false;  ///< its first command and all of `start::founding` are committed
     bool has_first_groups_ = false;
     std::string first_refusal_;  ///< why this leader could not create the first groups
 
