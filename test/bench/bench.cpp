@@ -19,6 +19,7 @@
 #include "nodes.hpp"
 #include "peer.hpp"
 #include "skeleton.hpp"
+#include "slow_syncs.hpp"
 
 namespace {
 
@@ -26,7 +27,7 @@ using namespace quorate_bench;
 
 constexpr std::string_view usage =
     "bench [--rounds N] [--seconds PER_POINT] [--dir ON_THE_DISK_TO_MEASURE] [--payload BYTES]\n"
-    "      [--only PART_OF_A_NAME,...] [--widths IN_FLIGHT,...]\n";
+    "      [--only PART_OF_A_NAME,...] [--widths IN_FLIGHT,...] [--sync-delay MICROSECONDS]\n";
 
 struct subject {
     char const* name;
@@ -42,11 +43,12 @@ std::size_t entry_bytes(settings const& how) {
     return quorate::entry_header_size + how.payload_bytes;
 }
 
-std::vector<point> run_skeleton(settings const& how, std::string const& directory) {
+std::vector<point> run_skeleton(settings const& how, std::string const& directory,
+                                bool has_duties = false) {
     std::vector<point> points;
     for (auto const width : how.widths)
         points.push_back(in_fresh_process([&] {
-            return skeleton::run({width, entry_bytes(how), how.per_point, directory});
+            return skeleton::run({width, entry_bytes(how), how.per_point, directory, has_duties});
         }));
     return points;
 }
@@ -94,7 +96,7 @@ std::vector<point> run_apart(settings how) {
 
 std::vector<point> run_peer(settings const& how) {
     std::vector<point> points;
-    if (!cowsql::is_built()) return points;
+    if (!cowsql::is_built() || slow_syncs::delay.count() != 0) return points;
     for (auto const width : how.widths) {
         auto const measured = cowsql::run<point>(how, "closed " + std::to_string(width));
         check(measured.has_value(), "cowsql/raft gave no figures");
@@ -111,6 +113,7 @@ constexpr char const* threaded = "threaded_node";
 constexpr char const* threaded_and_two = "threaded_node and 2 threads";
 constexpr char const* one = "3 nodes in one thread";
 constexpr char const* durable_skeleton = "skeleton with fdatasync";
+constexpr char const* dutiful_skeleton = "skeleton with a log's duties";
 constexpr char const* memory_skeleton = "skeleton without a disk";
 constexpr char const* peer = cowsql::name;
 
@@ -132,6 +135,7 @@ std::vector<subject> const subjects{
     {memory_skeleton, [](settings const& how) { return run_skeleton(how, ""); }},
     {memory, processes<in_memory>},
     {durable_skeleton, [](settings const& how) { return run_skeleton(how, how.directory); }},
+    {dutiful_skeleton, [](settings const& how) { return run_skeleton(how, how.directory, true); }},
     {durable, processes<quorate::default_policies>},
     {"3 nodes, no direct writes", run_without_direct_writes},
     {peer, run_peer},
@@ -163,9 +167,12 @@ struct target {
 };
 constexpr std::uint32_t every_width = 0;
 constexpr target targets[] = {
-    {durable, 1, &point::p50, false, 1.05, durable_skeleton},
-    {durable, 1, &point::p50, false, 1, peer},
+    {durable, 1, &point::per_second, true, 0.95, durable_skeleton},
+    {durable, 1, &point::per_second, true, 1.1, peer},
     {durable, every_width, &point::p99, false, 1.5, durable_skeleton},
+    {durable, every_width, &point::p99, false, 1.5, dutiful_skeleton},
+    {durable, every_width, &point::per_second, true, 0.85, dutiful_skeleton},
+    {durable, 64, &point::per_second, true, 0.85, durable_skeleton},
     {durable, 256, &point::per_second, true, 0.85, durable_skeleton},
     {durable, 1024, &point::per_second, true, 0.85, durable_skeleton},
     {memory, 256, &point::per_second, true, 0.5, memory_skeleton},
@@ -250,7 +257,7 @@ void print_json(results const& all) {
 
 int main(int argc, char** argv) {
     settings how;
-    int rounds = 5;
+    int rounds = 7;
     std::vector<std::string_view> only{""};
     for (int i = 1; i < argc; ++i) {
         std::string_view const word = argv[i];
@@ -262,6 +269,7 @@ int main(int argc, char** argv) {
         else if (word == "--only") only = split(argv[++i]);
         else if (word == "--widths") how.widths = parse_counts(word, argv[++i]);
         else if (word == "--seconds") how.per_point = parse_seconds(word, argv[++i]);
+        else if (word == "--sync-delay") slow_syncs::set_delay(word, argv[++i]);
         else return std::fputs(usage.data(), stdout), 2;
     }
     for (auto const part : only)

@@ -4,6 +4,7 @@
 #define QUORATE_TEST_BENCH_COSTS_HPP
 
 #include <dlfcn.h>
+#include <poll.h>
 #include <sys/epoll.h>
 #include <sys/mman.h>
 #include <sys/socket.h>
@@ -23,6 +24,8 @@
 #include <string>
 #include <support/uring_tap.hpp>
 #include "measure.hpp"
+#include "slow_syncs.hpp"
+#include "trace.hpp"
 
 /// What the nodes take of the machine. One file of a program may include this: it stands before
 /// functions of the C library, and counts their calls.
@@ -30,9 +33,10 @@ namespace quorate_bench {
 
 /// Of one process. It lies in memory that all of them share, so that one can read it for all.
 struct tally {
-    std::atomic<std::uint64_t> calls{0};        ///< of the system, but for locks and memory
-    std::atomic<std::uint64_t> sends{0};        ///< of these: to a socket
-    std::atomic<std::uint64_t> syncs{0};        ///< of these: fdatasync, or a direct write
+    std::atomic<std::uint64_t> calls{0};  ///< of the system, but for locks and memory
+    std::atomic<std::uint64_t> sends{0};  ///< of these: to a socket
+    std::atomic<std::uint64_t> syncs{0};  ///< of these: fdatasync, or a direct write
+    std::atomic<std::uint64_t> direct_syncs{0};
     std::atomic<std::uint64_t> written{0};      ///< bytes, to files
     std::atomic<std::uint64_t> allocations{0};  ///< by operator new and aligned_alloc
     std::atomic<::pid_t> process{0};
@@ -50,18 +54,18 @@ inline std::span<tally> shared_tallies(std::size_t count) {
     return {first, count};
 }
 
-/// How often the threads of a process were taken off a processor.
-inline std::uint64_t switches_of(::pid_t process) {
-    std::uint64_t sum = 0;
+/// Adds how often the threads of a process were taken off a processor.
+inline void add_switches(::pid_t process, costs& sum) {
     auto const tasks = "/proc/" + std::to_string(process) + "/task";
     for (auto const& task : std::filesystem::directory_iterator{tasks}) {
         std::ifstream status{task.path() / "status"};
         for (std::string word; status >> word;) {
-            std::uint64_t count = 0;
-            if (word.ends_with("voluntary_ctxt_switches:") && status >> count) sum += count;
+            double count = 0;
+            if (word.ends_with("voluntary_ctxt_switches:") && status >> count)
+                sum.switches += count;
+            if (word.starts_with("voluntary")) sum.waits += count;
         }
     }
-    return sum;
 }
 
 /// All that these processes have taken so far.
@@ -74,10 +78,11 @@ inline costs sum_of(std::span<tally const> all) {
             ::clock_gettime(clock, &cpu) != 0)
             continue;
         sum.cpu += static_cast<double>(cpu.tv_sec) * 1e6 + static_cast<double>(cpu.tv_nsec) / 1e3;
-        sum.switches += static_cast<double>(switches_of(t.process));
+        add_switches(t.process, sum);
         sum.calls += static_cast<double>(t.calls);
         sum.sends += static_cast<double>(t.sends);
         sum.syncs += static_cast<double>(t.syncs);
+        sum.direct_syncs += static_cast<double>(t.direct_syncs);
         sum.written += static_cast<double>(t.written);
         sum.allocations += static_cast<double>(t.allocations);
     }
@@ -104,10 +109,13 @@ inline ssize_t counted_send(ssize_t sent) {
 }
 ssize_t sendmsg(int socket, msghdr const* m, int flags) {
     static auto* const call = quorate_bench::real<ssize_t(int, msghdr const*, int)>("sendmsg");
+    for (auto const& part : std::span{m->msg_iov, m->msg_iovlen})
+        quorate_bench::trace::before_send(part.iov_base, part.iov_len);
     return counted_send(call(socket, m, flags));
 }
 ssize_t send(int socket, void const* bytes, size_t count, int flags) {
     static auto* const call = quorate_bench::real<ssize_t(int, void const*, size_t, int)>("send");
+    quorate_bench::trace::before_send(bytes, count);
     return counted_send(call(socket, bytes, count, flags));
 }
 ssize_t recvmsg(int socket, msghdr* m, int flags) {
@@ -118,12 +126,18 @@ ssize_t recvmsg(int socket, msghdr* m, int flags) {
 ssize_t recv(int socket, void* bytes, size_t count, int flags) {
     static auto* const call = quorate_bench::real<ssize_t(int, void*, size_t, int)>("recv");
     quorate_bench::count_call();
-    return call(socket, bytes, count, flags);
+    auto const size = call(socket, bytes, count, flags);
+    if (size > 0) quorate_bench::trace::after_receive(bytes, static_cast<size_t>(size));
+    return size;
 }
 ssize_t read(int file, void* bytes, size_t count) {
     static auto* const call = quorate_bench::real<ssize_t(int, void*, size_t)>("read");
     quorate_bench::count_call();
-    return call(file, bytes, count);
+    auto const size = call(file, bytes, count);
+    // A node reads eight bytes only from the eventfd that signals the end of a direct write.
+    if (size == sizeof(std::uint64_t))
+        quorate_bench::trace::after_signal(*static_cast<std::uint64_t*>(bytes));
+    return size;
 }
 ssize_t write(int file, void const* bytes, size_t count) {
     static auto* const call = quorate_bench::real<ssize_t(int, void const*, size_t)>("write");
@@ -134,6 +148,8 @@ ssize_t pwritev(int file, iovec const* parts, int count, off_t at) {
     static auto* const call =
         quorate_bench::real<ssize_t(int, iovec const*, int, off_t)>("pwritev");
     quorate_bench::count_call();
+    for (auto const& part : std::span{parts, static_cast<size_t>(count)})
+        quorate_bench::trace::before_write(part.iov_base, part.iov_len);
     auto const written = call(file, parts, count, at);
     if (written > 0)
         quorate_bench::counted->written.fetch_add(static_cast<std::uint64_t>(written),
@@ -144,6 +160,15 @@ int fdatasync(int file) {
     static auto* const call = quorate_bench::real<int(int)>("fdatasync");
     quorate_bench::count_call();
     quorate_bench::counted->syncs.fetch_add(1, std::memory_order_relaxed);
+    quorate_bench::slow_syncs::wait();
+    int const result = call(file);
+    quorate_bench::trace::after_sync();
+    return result;
+}
+int fsync(int file) {
+    static auto* const call = quorate_bench::real<int(int)>("fsync");
+    quorate_bench::count_call();
+    quorate_bench::slow_syncs::wait();
     return call(file);
 }
 /// For the direct writes of the log, each of which is a sync.
@@ -158,8 +183,18 @@ long syscall(long number, ...) noexcept {
         quorate_bench::count_call();
     if (number == SYS_io_uring_enter && a[1] != 0) {
         quorate_bench::counted->syncs.fetch_add(1, std::memory_order_relaxed);
-        if (auto const* const request = uring_tap::request_of(a[0]))
+        quorate_bench::counted->direct_syncs.fetch_add(1, std::memory_order_relaxed);
+        if (auto const* const request = uring_tap::request_of(a[0])) {
             quorate_bench::counted->written.fetch_add(request->len, std::memory_order_relaxed);
+            quorate_bench::trace::before_write(reinterpret_cast<void*>(request->addr),
+                                               request->len);
+            if ((request->flags & IOSQE_ASYNC) != 0) quorate_bench::trace::after_submit();
+        }
+        if (quorate_bench::slow_syncs::delay.count() != 0) {
+            quorate_bench::slow_syncs::start_later(
+                [ring = a[0], count = a[1]] { call(SYS_io_uring_enter, ring, count, 0, 0, 0, 0); });
+            return a[1];
+        }
     }
     long const result = call(number, a[0], a[1], a[2], a[3], a[4], a[5]);
     if (number == SYS_io_uring_setup) uring_tap::note_ring(result);
@@ -171,6 +206,16 @@ void* aligned_alloc(size_t alignment, size_t size) noexcept {
     void* p = nullptr;
     return ::posix_memalign(&p, alignment < sizeof p ? sizeof p : alignment, size) == 0 ? p
                                                                                         : nullptr;
+}
+int poll(pollfd* files, nfds_t count, int timeout) {
+    static auto* const call = quorate_bench::real<int(pollfd*, nfds_t, int)>("poll");
+    quorate_bench::count_call();
+    return call(files, count, timeout);
+}
+int epoll_ctl(int set, int change, int file, epoll_event* event) noexcept {
+    static auto* const call = quorate_bench::real<int(int, int, int, epoll_event*)>("epoll_ctl");
+    quorate_bench::count_call();
+    return call(set, change, file, event);
 }
 int epoll_wait(int set, epoll_event* events, int count, int timeout) {
     static auto* const call = quorate_bench::real<int(int, epoll_event*, int, int)>("epoll_wait");

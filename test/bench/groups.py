@@ -385,7 +385,7 @@ def main() -> None:
     parser.add_argument("--dir", default=tempfile.gettempdir(), help="where the logs are written")
     parser.add_argument("--only", nargs="+", choices=PARTS, default=PARTS)
     parser.add_argument("--dragonboat", help="the program dragonboat_server")
-    parser.add_argument("--turns", type=positive, default=3, help="of the part compare_busy")
+    parser.add_argument("--turns", type=positive, default=7, help="of the part compare_busy")
     parser.add_argument("--huge", type=positive, default=100_000, metavar="GROUPS",
                         help="of the part huge")
     given = parser.parse_args()

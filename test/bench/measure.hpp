@@ -96,15 +96,17 @@ auto in_fresh_process(F f) {
 struct costs {
     double cpu = 0;       ///< microseconds of a processor
     double switches = 0;  ///< a thread was taken off a processor
+    double waits = 0;     ///< of these: because it had nothing to do
     double calls = 0;     ///< of the system, but for locks and memory
     double sends = 0;     ///< of these: to a socket
     double syncs = 0;     ///< of these: fdatasync, or a direct write
-    double written = 0;   ///< bytes, to files
+    double direct_syncs = 0;
+    double written = 0;  ///< bytes, to files
     double allocations = 0;
 
     static constexpr double costs::*figures[] = {
-        &costs::cpu,   &costs::switches, &costs::calls,      &costs::sends,
-        &costs::syncs, &costs::written,  &costs::allocations};
+        &costs::cpu,   &costs::switches, &costs::waits,   &costs::direct_syncs, &costs::calls,
+        &costs::sends, &costs::syncs,    &costs::written, &costs::allocations};
     /// Of one of `count` operations that took what lies between the two.
     static costs of_one(costs const& before, costs const& after, double count) {
         costs one;

@@ -39,6 +39,8 @@
 #include "costs.hpp"
 #include "distance.hpp"
 #include "measure.hpp"
+#include "skeleton.hpp"
+#include "trace.hpp"
 
 /// Three nodes, whose leader has a number of proposals under way at any time.
 namespace quorate_bench {
@@ -136,10 +138,22 @@ private:
             start({width_ <= 64 || i % 16 == 0 ? begin_ : steady::time_point{}, 0});
     }
     void start(client c) {
+        if (trace::shared != nullptr && try_start_traced(c)) return;
         auto handler = boost::asio::bind_executor(
             handlers_, [this, c](error_code ec, auto...) { end(ec, c); });
         if (what_ == operation::read) node_.async_read([](sink const&) {}, std::move(handler));
         else node_.async_propose(payload_, std::move(handler));
+    }
+    /// Considers every 61st write, so that writes at all places of a batch are traced.
+    bool try_start_traced(client c) {
+        if (!has_warmed_up_ || (++starts_ % 61 != 0 && width_ != 1)) return false;
+        auto tagged = payload_;
+        if (!sampler_.try_begin(tagged.data(), steady::now())) return false;
+        node_.async_propose(tagged, [this, c](error_code ec, auto) {
+            trace::pass(trace::completed);
+            end(ec, c);
+        });
+        return true;
     }
     void end(error_code ec, client c) {
         ++c.done;
@@ -166,6 +180,7 @@ private:
         p.per_second = static_cast<double>(done_) / (microseconds(now - begin_) / 1e6);
         p.failed = failed_;
         p.each = costs::of_one(taken_, sum_of(nodes_), static_cast<double>(done_));
+        sampler_.finish();
         report_(p);
         next();
     }
@@ -190,6 +205,8 @@ private:
     std::uint64_t done_ = 0;
     costs taken_;  ///< by all nodes, before this width
     std::vector<double> latencies_;
+    trace::sampler sampler_;
+    std::uint64_t starts_ = 0;
 };
 
 /// Addresses on loopback that were free a moment ago.
@@ -246,7 +263,8 @@ template <class Policies, class Change, class Work>
     if constexpr (requires { o.store.directory; })
         o.store.directory = how.directory + "/" + std::to_string(id);
     if constexpr (requires { o.store.direct_writes; }) o.store.direct_writes = how.direct_writes;
-    o.snapshot_log_bytes = 8U << 20U;  // soon the log is cut, and its files are used again
+    // Soon the log is cut, and its files are used again.
+    o.snapshot_log_bytes = skeleton::snapshot_bytes;
     change(o);
     std::optional<quorate::node<sink, Policies>> on_context;
     std::optional<quorate::threaded_node<sink, Policies>> on_own_thread;
@@ -300,6 +318,7 @@ std::vector<point> processes(settings how) {
             [&](auto& node, auto const& handlers) {
                 counted = &tallies[id - 1];
                 counted->process = ::getpid();
+                trace::process_node = id - 1;
                 auto load = std::make_unique<closed_loop<std::decay_t<decltype(node)>>>(
                     node, handlers, What, how, tallies, [&](point const& p) {
                         check(::write(ends[1], &p, sizeof p) == sizeof p, "no answer");

@@ -5,7 +5,8 @@
 
     test/bench/run && python3 test/bench/report.py build/bench/run.txt
 
-The run needs the part throughput, the part open_loop, or both.
+The run needs the part throughput, the part open_loop, or both. The README's table also needs the
+part stock, with Aeron.
 """
 import json
 import math
@@ -22,6 +23,10 @@ LATENCY_PICTURE = "doc/pictures/latency.svg"
 DURABLE = "3 nodes, WAL"
 MEMORY = "3 nodes, memory store"
 PEER = "cowsql/raft, on disk"
+CLIENTS = {  # in the README: quorate's subject, and the peers with their names there
+    "In the leader": (DURABLE, {PEER: "cowsql/raft"}),
+    "Remote": ("stream", {"aeron": "Aeron Cluster", "etcd-grpc": "etcd"}),
+}
 LINES = {  # in the picture: name there, colour, dashes
     "reads at the leader": ("reads", "#2ca02c", ""),
     MEMORY: ("writes, in memory", "#ff7f0e", ""),
@@ -57,14 +62,16 @@ def cells(points, what, width):
 
 
 def short_table(points):
-    """The one of the README."""
-    reads = points["reads at the leader"]
-    rows = ["| In flight | Writes/s on disk | Latency p50 / p99 | cowsql/raft writes/s | "
-            "Reads/s at the leader |", "|--:|--:|--:|--:|--:|"]
-    for width in sorted(points[DURABLE])[::2]:
-        rate = rounded(reads[width]["per_second"])
-        peer = rounded(points[PEER][width]["per_second"])
-        rows.append(f"| {width} | {cells(points, DURABLE, width)} | {peer} | {rate} |")
+    """The one of the README. Each row has the fastest peer that was measured with that load."""
+    rows = ["| Client | In flight | Writes/s | Latency p50 / p99 | Best peer | Its writes/s | "
+            "Ratio |", "|---|--:|--:|--:|---|--:|--:|"]
+    for client, (ours, peers) in CLIENTS.items():
+        for width in 1, 64, 1024:
+            theirs, best = max((points[what][width]["per_second"], name)
+                               for what, name in peers.items() if width in points.get(what, {}))
+            ratio = rounded(points[ours][width]["per_second"] / theirs)
+            rows.append(f"| {client} | {width} | {cells(points, ours, width)} | {best} | "
+                        f"{rounded(theirs)} | {ratio} |")
     return "\n".join(rows)
 
 
@@ -122,7 +129,10 @@ def picture(points):
 
 def write_throughput(points: dict[str, dict[int, dict]]) -> None:
     (ROOT / PICTURE).write_text(picture(points))
-    for name, rows in ("README.md", short_table(points)), ("doc/speed.md", table(points)):
+    tables = {"doc/speed.md": table(points)}
+    if "aeron" in points:
+        tables["README.md"] = short_table(points)
+    for name, rows in tables.items():
         page = ROOT / name
         fresh, count = re.subn(r"(?s)(<!-- figures -->\n).*?(\n<!-- /figures -->)",
                                lambda m, rows=rows: m[1] + rows + m[2], page.read_text())
@@ -139,6 +149,8 @@ def main() -> None:
         closed, offered = read(text, "in_flight"), read(text, "offered")
     except (OSError, ValueError) as error:
         sys.exit(f"{sys.argv[1]}: {error}; give the output of test/bench/run")
+    if closed.keys().isdisjoint(LINES):  # only the part stock
+        closed = {}
     if not closed and not offered:
         sys.exit(f"{sys.argv[1]}: has no figures; run the part throughput or open_loop")
     for points, needed in (closed, list(LINES)), (offered, [DURABLE, PEER]):

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Compares three stock servers with three nodes without a server, with kv, and with etcd.
+"""Compares three stock servers with three nodes without a server, with kv, etcd and Aeron.
 
 All clusters have their logs on one disk and sync them. bench_service is the client of each, at the
 leader. The loads take turns within each round, and a ratio is the median of the rounds' ratios."""
@@ -12,11 +12,15 @@ import pathlib
 import socket
 import statistics
 import subprocess
+import sys
 import tempfile
 import time
 import urllib.request
 from collections.abc import Callable
 from typing import Any, NamedTuple
+
+sys.dont_write_bytecode = True
+import aeron_cluster  # noqa: E402
 
 
 class Figures(NamedTuple):
@@ -30,8 +34,10 @@ LOADS: list[Load] = [
     ("nodes", 1), ("stream", 1), ("nodes", 1024), ("stream", 1024), ("nodes", 64), ("stream", 64),
     ("etcd-grpc", 64), ("etcd-http", 64), ("http-write", 64), ("set", 64), ("http-read", 64),
     ("get", 64)]
+WIDTHS = [1, 64, 1024]  # at which Aeron is measured
 RATIOS: list[tuple[Load, Load, float]] = [  # with the aim
-    (("stream", 64), ("nodes", 64), 0.7), (("stream", 1024), ("nodes", 1024), 0.5),
+    (("stream", 64), ("nodes", 64), 0.7), (("stream", 1024), ("nodes", 1024), 0.7),
+    *((("stream", width), ("aeron", width), 2) for width in WIDTHS),
     (("http-write", 64), ("set", 64), 0.8), (("http-read", 64), ("get", 64), 0.8),
     (("http-write", 64), ("etcd-http", 64), 5), (("stream", 64), ("etcd-http", 64), 20),
     (("stream", 64), ("etcd-grpc", 64), 20)]
@@ -124,6 +130,10 @@ def report(rounds: dict[Load, list[Figures]]) -> None:
             if ratio < aim:
                 shortfalls.append("  " + line)
     print("\nShort of its target:", *shortfalls or ["  nothing"], sep="\n")
+    points = [{"what": kind, "in_flight": width,
+               **dict(zip(Figures._fields, map(statistics.median, zip(*figures, strict=True)),
+                          strict=True))} for (kind, width), figures in rounds.items()]
+    print("\n[\n  " + ",\n  ".join(map(json.dumps, points)) + "\n]")  # for report.py
 
 
 def main() -> None:
@@ -131,6 +141,9 @@ def main() -> None:
     parser.add_argument("programs", type=pathlib.Path, help="has stock, kv and bench_service")
     parser.add_argument("--dir", default=tempfile.gettempdir(), help="the directory for the logs")
     parser.add_argument("--etcd", help="the etcd binary; without it, etcd is left out")
+    parser.add_argument("--aeron", metavar="JAR", help="aeron-all; without it, Aeron is left out")
+    parser.add_argument("--aeron-idle", choices=["yield", "backoff", "park"], default="yield",
+                        help="what its idle threads do; the default is the fastest on two cores")
     parser.add_argument("--rounds", type=int, default=7)
     parser.add_argument("--seconds", default="1.5", help="the length of each load in a round")
     given = parser.parse_args()
@@ -144,11 +157,16 @@ def main() -> None:
             print(subprocess.check_output([given.etcd, "--version"], text=True).splitlines()[0])
         rounds: dict[Load, list[Figures]] = {load: [] for load in LOADS if load[0] in places}
         for _ in range(given.rounds):
-            for (kind, width), figures in rounds.items():
+            for kind, width in (load for load in LOADS if load[0] in places):
                 out = subprocess.check_output(
                     [given.programs / "bench_service", kind, places[kind](), str(width),
                      given.seconds], text=True, timeout=120)
-                figures.append(Figures(*map(float, out.split())))
+                rounds[kind, width].append(Figures(*map(float, out.split())))
+            if given.aeron:
+                for width, found in aeron_cluster.measure(
+                        given.aeron, clusters.directory, WIDTHS, given.seconds,
+                        given.aeron_idle).items():
+                    rounds.setdefault(("aeron", width), []).append(Figures(*found))
     report(rounds)
 
 

@@ -8,6 +8,7 @@
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <sys/socket.h>
+#include <sys/uio.h>
 #include <unistd.h>
 #include <algorithm>
 #include <array>
@@ -16,11 +17,14 @@
 #include <cstdint>
 #include <cstring>
 #include <deque>
+#include <quorate/codecs/crc32c.hpp>
+#include <span>
 #include <string>
 #include <thread>
 #include <utility>
 #include <vector>
 #include "measure.hpp"
+#include "trace.hpp"
 
 /// What is left of a replicated log without Raft. A leader frames whatever is pending for two
 /// followers, and an entry counts when two of the three have written it. It has no terms, elections
@@ -28,11 +32,17 @@
 /// it.
 namespace quorate_bench::skeleton {
 
+/// The interval between two snapshots, for quorate's nodes too.
+inline constexpr std::uint64_t snapshot_bytes = 8U << 20U;
+
 struct load {
     std::uint32_t width = 1;
     std::size_t entry_bytes = 0;
     std::chrono::milliseconds how_long{};
     std::string directory;  ///< where each node keeps its log; empty: nowhere
+    /// It also does what the benchmark asks of a real log: it copies each entry, checksums it at
+    /// every node, and saves a small snapshot after each `snapshot_bytes`.
+    bool has_duties = false;
 };
 
 /// The log of one node: a file that is full of zeros before it is written.
@@ -58,8 +68,8 @@ public:
     void append(char const* bytes, std::size_t count) {
         if (fd_ < 0) return;
         if (size < at_ + count) at_ = 0;
-        check(::pwrite(fd_, bytes, count, static_cast<::off_t>(at_)) ==
-                      static_cast<::ssize_t>(count) &&
+        ::iovec const all{const_cast<char*>(bytes), count};
+        check(::pwritev(fd_, &all, 1, static_cast<::off_t>(at_)) == static_cast<::ssize_t>(count) &&
                   ::fdatasync(fd_) == 0,
               "a write failed");
         at_ += count;
@@ -69,6 +79,53 @@ private:
     static constexpr std::size_t size = 32U << 20U;
     int fd_ = -1;
     std::size_t at_ = 0;
+};
+
+/// What a node does beside writing, if its load `has_duties`.
+class duties {
+public:
+    explicit duties(load l) : load_{std::move(l)}, payload_(load_.entry_bytes, 'x') {}
+    duties(duties const&) = delete;
+    duties& operator=(duties const&) = delete;
+    ~duties() {
+        if (saver_.joinable()) saver_.join();
+        if (!newest_.empty()) ::unlink(newest_.c_str());
+    }
+
+    void copy_entries(std::span<char> entries) const {
+        for (std::size_t at = 0; load_.has_duties && at < entries.size(); at += payload_.size())
+            std::ranges::copy(payload_, &entries[at]);
+    }
+    void take_entries(std::span<char const> entries) {
+        if (!load_.has_duties) return;
+        for (std::size_t at = 0; at < entries.size(); at += payload_.size())
+            checksum_ =
+                quorate::codecs::crc32c(0, std::as_bytes(entries.subspan(at, payload_.size())));
+        if ((bytes_ += entries.size()) < snapshot_bytes) return;
+        bytes_ = 0;
+        if (saver_.joinable()) saver_.join();
+        saver_ = std::thread{[this] { save(); }};
+    }
+
+private:
+    void save() {
+        auto path = load_.directory + "/quorate-skeleton.XXXXXX";
+        int const fd = ::mkstemp(path.data());
+        int const directory = ::open(load_.directory.c_str(), O_RDONLY | O_CLOEXEC);
+        check(::write(fd, "snapshot", 8) == 8 && ::fdatasync(fd) == 0 && ::fsync(directory) == 0,
+              "a snapshot failed");
+        ::close(fd);
+        ::close(directory);
+        if (!newest_.empty()) ::unlink(newest_.c_str());
+        newest_ = path;
+    }
+
+    load load_;
+    std::string payload_;
+    std::uint32_t volatile checksum_ = 0;  ///< so that it is computed
+    std::uint64_t bytes_ = 0;              ///< since the last snapshot
+    std::string newest_;
+    std::thread saver_;
 };
 
 /// Two connected sockets.
@@ -108,8 +165,9 @@ struct frame {
 };
 
 /// Writes whole batches, as many as have come, and answers with the last entry that is written.
-inline void follow(int socket, std::string const& directory) {
-    file log{directory};
+inline void follow(int socket, load const& l) {
+    file log{l.directory};
+    duties more{l};
     std::vector<char> in(std::size_t{4} << 20U);
     for (std::size_t held = 0;;) {
         auto const n = ::recv(socket, in.data() + held, in.size() - held, 0);
@@ -120,6 +178,7 @@ inline void follow(int socket, std::string const& directory) {
         for (frame f; sizeof f <= held - whole; last = f.last) {
             std::memcpy(&f, in.data() + whole, sizeof f);
             if (held - whole < sizeof f + f.bytes) break;
+            more.take_entries({in.data() + whole + sizeof f, f.bytes});
             whole += sizeof f + f.bytes;
         }
         if (whole == 0) continue;
@@ -134,7 +193,7 @@ inline void follow(int socket, std::string const& directory) {
 class leader {
 public:
     leader(load const& l, std::array<int, 2> followers)
-        : load_{l}, log_{l.directory}, followers_{followers}, ready_{l.width} {}
+        : load_{l}, log_{l.directory}, more_{l}, followers_{followers}, ready_{l.width} {}
 
     point run() {
         // The disk is still busy with the zeros, and fresh memory is slower.
@@ -144,6 +203,7 @@ public:
             if (ready_ != 0) write(now);
             take_acks();
         }
+        sampler_.finish();
         return summary(load_.width, latencies_, microseconds(end - warm_) / 1e6);
     }
 
@@ -152,6 +212,7 @@ private:
         std::uint64_t last;
         std::uint32_t entries;
         steady::time_point sent;
+        bool is_traced;
     };
 
     void write(steady::time_point now) {
@@ -160,7 +221,10 @@ private:
         frame const head{last_, bytes};
         out_.resize(sizeof head + bytes, 'x');
         std::memcpy(out_.data(), &head, sizeof head);
-        under_way_.push_back({last_, std::exchange(ready_, 0), now});
+        more_.copy_entries(std::span{out_}.subspan(sizeof head));
+        more_.take_entries(std::span{out_}.subspan(sizeof head));
+        bool const is_traced = warm_ <= now && sampler_.try_begin(&out_[sizeof head], now);
+        under_way_.push_back({last_, std::exchange(ready_, 0), now, is_traced});
         for (int const f : followers_) send_all(f, out_.data(), out_.size());
         log_.append(out_.data(), out_.size());
         written_[2] = last_;
@@ -180,6 +244,7 @@ private:
         auto const now = steady::now();
         for (; !under_way_.empty() && under_way_.front().last <= held[1]; under_way_.pop_front()) {
             auto const& b = under_way_.front();
+            if (b.is_traced) trace::pass(trace::completed);
             if (warm_ <= b.sent)
                 latencies_.insert(latencies_.end(), b.entries, microseconds(now - b.sent));
             ready_ += b.entries;
@@ -188,6 +253,7 @@ private:
 
     load load_;
     file log_;
+    duties more_;
     std::array<int, 2> followers_;
     std::uint32_t ready_;  ///< entries that nobody has written yet
     std::uint64_t last_ = 0;
@@ -196,6 +262,7 @@ private:
     std::vector<char> out_;
     steady::time_point warm_;
     std::vector<double> latencies_;
+    trace::sampler sampler_;
 };
 
 /// Three threads, one for each node.
@@ -205,7 +272,10 @@ inline point run(load const& l) {
     for (int& f : followers) {
         auto const [here, there] = connect();
         f = here;
-        threads.emplace_back([socket = there, &l] { follow(socket, l.directory); });
+        threads.emplace_back([socket = there, &l, node = threads.size() + 1] {
+            trace::thread_node = node;
+            follow(socket, l);
+        });
     }
     auto const measured = leader{l, followers}.run();
     for (int const f : followers) ::shutdown(f, SHUT_RDWR);
