@@ -69,6 +69,10 @@ struct known_types {
                                     std::uint32_t wrappers = 0) {
         return {static_cast<std::uint32_t>(upto.size()) | wrappers, upto.back(), upto};
     }
+    friend constexpr bool operator==(known_types const& a, known_types const& b) {
+        return a.level == b.level && a.fingerprint == b.fingerprint &&
+               std::equal(a.upto.begin(), a.upto.end(), b.upto.begin(), b.upto.end());
+    }
     constexpr std::uint32_t count() const { return level & levels::alternatives; }
     /// Are the alternatives the same that both programs know? Who knows more can tell, so this is
     /// true if that is the other one, which is asked, too.

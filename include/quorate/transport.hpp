@@ -67,6 +67,7 @@ struct local_identity {
     /// A transport passes these on in `peer_identity`. With one that does not, peers know none.
     announced_addresses announced{};
     bool knows_witnesses = true;  ///< false before protocol version 5
+    friend bool operator==(local_identity const&, local_identity const&) = default;
 };
 
 /// What an endpoint calls. (An endpoint is a template on its receiver, so no message passes through

@@ -178,8 +178,7 @@ enum class learning : std::uint8_t {
 template <class Rules>
 learning look_at_new_voters(state<Rules>& s, leader& l,
                             membership::configuration<typename Rules::quorum> const& c) {
-    auto& k =
-        l.catching_up ? *l.catching_up : l.catching_up.emplace(catch_up{0, {}, s.now, 0, s.now});
+    auto& k = l.catching_up.get_or_make(catch_up{0, {}, s.now, 0, s.now});
     std::uint64_t held = 0;
     bool all = k.round != 0;
     bool all_arrived = true;

@@ -97,10 +97,10 @@ void suspect_leader(state<Rules>& s, effects& out) {
     auto& f = std::get<follower>(s.office);
     f.heard.reset();
     end_rest(s);
-    s.failover = failover{.leader = f.leader,
-                          .term = s.ballot.term,
-                          .since = s.now,
-                          .until = s.now + s.options.election_timeout};
+    s.failover.get_or_make() = failover{.leader = f.leader,
+                                        .term = s.ballot.term,
+                                        .since = s.now,
+                                        .until = s.now + s.options.election_timeout};
 }
 
 /// See raft::peer_hung_up().

@@ -41,6 +41,7 @@ public:
     void reset() { delete std::exchange(value_, nullptr); }
     void swap(on_demand& other) noexcept { std::swap(value_, other.value_); }
 
+    bool has_value() const { return value_ != nullptr; }
     explicit operator bool() const { return value_ != nullptr; }
     T& operator*() const { return *operator->(); }
     T* operator->() const {

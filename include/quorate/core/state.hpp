@@ -152,7 +152,7 @@ struct leader {
     log_index commit_before;    ///< the commit index when the heartbeat timer ran last
     log_index applied_before;   ///< the same of what the machine here had applied
     work machine;               ///< since it was last seen to get on, or to have nothing to do
-    std::optional<core::catch_up> catching_up;  ///< set while new voters learn
+    on_demand<core::catch_up> catching_up;  ///< set while new voters learn
     bool change_asked = false;         ///< a change was asked for here, and its end is not told yet
     change_end change_result;          ///< what will be told then
     on_demand<core::leaning> leaning;  ///< exists while a member is a witness
@@ -236,24 +236,24 @@ struct state {
     /// Counts the pre-votes and votes of this run; answers repeat it, so none counts for another
     /// one.
     std::uint64_t campaigns = 0;
-    std::optional<transfer_order> transfer;  ///< may outlive the office (transfer_order)
-    std::vector<backoff> backoffs;           ///< at most one for each node
-    core::ledger ledger;                     ///< what the disk was asked, and what waits for it
-    ring<unsynced_append> unsynced;  ///< of a leader, both fields ascending; else meaningless
-    ring<asked_read> asked_reads;    ///< of a follower; ascending by `expires`
-    std::uint64_t random = 0;        ///< of the generator of election timeouts
-    instant now;                     ///< of the input that came last
-    instant election_at;             ///< when a node that does not lead campaigns
-    std::optional<work> disk;        ///< none: everything asked of the disk is durable
-    log_index applied;               ///< how far the machine of this node has come
-    messages::state_report saved;    ///< what the machine has saved last, for the leader
-    bool declines = false;           ///< see raft::decline_office()
+    on_demand<transfer_order> transfer;  ///< may outlive the office (transfer_order)
+    std::vector<backoff> backoffs;       ///< at most one for each node
+    core::ledger ledger;                 ///< what the disk was asked, and what waits for it
+    ring<unsynced_append> unsynced;      ///< of a leader, both fields ascending; else meaningless
+    ring<asked_read> asked_reads;        ///< of a follower; ascending by `expires`
+    std::uint64_t random = 0;            ///< of the generator of election timeouts
+    instant now;                         ///< of the input that came last
+    instant election_at;                 ///< when a node that does not lead campaigns
+    std::optional<work> disk;            ///< none: everything asked of the disk is durable
+    log_index applied;                   ///< how far the machine of this node has come
+    messages::state_report saved;        ///< what the machine has saved last, for the leader
+    bool declines = false;               ///< see raft::decline_office()
     /// Where a committed configuration without this node stands, as a voter said; none: no voter
     /// did. It counts as long as this node's own log has none that is newer.
     log_id removed;
     core::leader_link leader_link;
     /// A leader's append, heartbeat or snapshot offer clears it.
-    std::optional<core::failover> failover;
+    on_demand<core::failover> failover;
     std::vector<suspicion> suspicions;  ///< at most one for each leader
     [[no_unique_address]] lease_notes_of<Rules> leases;
     [[no_unique_address]] rest_state_of<Rules> rest;

@@ -52,7 +52,7 @@ void end_transfer(state<Rules>& s, errc result, effects& out) {
 /// Begins a transfer to the member at `position`. A transfer to this node itself has ended at once.
 template <class Rules>
 void hand_over_to(state<Rules>& s, leader& l, std::size_t position, bool ask_first, effects& out) {
-    s.transfer =
+    s.transfer.get_or_make() =
         transfer_order{s.voters.members()[position], s.now + s.options.election_timeout, ask_first};
     if (s.is_self(position)) end_transfer(s, errc::ok, out);
     else maybe_hand_over(s, l, out);

@@ -39,6 +39,7 @@ public:
     /// Another configuration is the newest one now.
     template <class Quorum>
     void follow(membership::configuration<Quorum> const& c) {
+        lacks_members_ = false;
         for (entry& e : entries_) e.is_member = false;
         c.for_each_member([&](membership::member const& m) {
             entry& e = make_newest(m.who);
@@ -68,7 +69,17 @@ public:
         leader_ = leader;
         return true;
     }
-    void release_memory() { entries_.shrink_to_fit(); }
+    /// Forgets all entries if none has an announcement, as usual on a host.
+    void release_memory() {
+        if (std::ranges::none_of(entries_,
+                                 [](entry const& e) { return e.announced.has_value(); })) {
+            entries_.clear();
+            lacks_members_ = true;
+        }
+        entries_.shrink_to_fit();
+    }
+    /// Whether `follow` must be repeated before `of`, because of `release_memory`.
+    bool needs_configuration() const { return lacks_members_ && !entries_.empty(); }
 
 private:
     struct entry {
@@ -112,6 +123,7 @@ private:
     member_id self_;
     member_id leader_;  ///< at the previous `take_change`
     bool has_changed_ = false;
+    bool lacks_members_ = false;
 };
 
 }  // namespace quorate::inline v1::driver

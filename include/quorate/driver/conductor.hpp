@@ -271,9 +271,11 @@ public:
 
     /// Before anything is sent by it: a member that has moved must not be asked at its old address.
     void follow_configuration() {
-        if (!network_.is_open() || !pump_.raft() || !pump_.take_configuration_changed()) return;
+        if (!network_.is_open() || !pump_.raft()) return;
         auto const& raft = *pump_.raft();
-        auto const* c = raft.configuration();
+        if (network_.addresses().needs_configuration() && raft.configuration())
+            network_.addresses().follow(*raft.configuration());
+        auto const* c = pump_.take_configuration_changed() ? raft.configuration() : nullptr;
         if (!c) return;
         network_.follow(*c, raft.configuration_id());
         introduce();

@@ -5,12 +5,14 @@
 
 #include <boost/asio/defer.hpp>
 #include <boost/asio/dispatch.hpp>
+#include <boost/asio/execution/allocator.hpp>
 #include <boost/asio/execution/context.hpp>
 #include <boost/asio/execution/relationship.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/query.hpp>
 #include <boost/asio/strand.hpp>
 #include <cassert>
+#include <memory>
 #include <mutex>
 #include <optional>
 #include <quorate/driver/calls/counted.hpp>
@@ -28,6 +30,11 @@ struct parking_executor {
 
     decltype(auto) query(boost::asio::execution::context_t) const noexcept {
         return boost::asio::query(inner, boost::asio::execution::context);
+    }
+    /// Asio's default allocator could hand out a larger block that it has kept for reuse.
+    static constexpr std::allocator<char> query(
+        boost::asio::execution::allocator_t<void>) noexcept {
+        return {};
     }
     template <class F>
     void execute(F&&) const {}

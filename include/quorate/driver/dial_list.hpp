@@ -61,11 +61,14 @@ public:
         newest_ = newest;
         for (target& t : targets_) {
             // The address to use if this node is no member any more.
-            if (!t.listed.empty()) t.elsewhere = t.place;
+            if (!t.listed.empty()) t.elsewhere.get_or_make() = t.place;
             t.listed.clear();
         }
         c.for_each_member([&](membership::member const& m) {
-            if (m.who.id != self_) at(m.who.id).listed = m.address;
+            if (m.who.id == self_) return;
+            auto& t = at(m.who.id);
+            t.listed = m.address;
+            if (!t.listed.empty()) t.elsewhere.reset();
         });
     }
 
@@ -78,7 +81,7 @@ public:
             t = &at(peer.who.id);
         }
         bool ends_trouble = false;
-        if (!peer.answered_at.empty() && peer.answered_at == t->dialled) {
+        if (!peer.answered_at.empty() && peer.answered_at == dialled(*t)) {
             t->answered = peer.who.store;
             t->answers = true;
             ends_trouble = t->trouble && !t->trouble->told.empty();
@@ -157,14 +160,16 @@ public:
                 endpoint.disconnect(t.id);
                 continue;
             }
-            t.place = place_of(t);
-            auto const places = with_hint(t.id, t.place);
-            if (!places.empty() && places != t.dialled) {
-                t.dialled = places;
-                t.answered.reset();
-                t.answers = false;
-                endpoint.connect(t.id, t.dialled);
-            }
+            auto place = place_of(t);
+            auto const places = with_hint(t.id, place);
+            if (places.empty()) continue;
+            bool const has_moved = places != dialled(t);
+            t.place = std::move(place);
+            t.is_dialled = true;
+            if (!has_moved) continue;
+            t.answered.reset();
+            t.answers = false;
+            endpoint.connect(t.id, places);
         }
         std::erase_if(targets_, [](target const& t) { return !is_wanted(t); });
     }
@@ -191,13 +196,14 @@ private:
     };
     struct target {
         node_id id;
-        std::string listed;     ///< its address in the newest configuration; empty: it is no member
-        std::string elsewhere;  ///< of a node that is no member any more: its last address as one
-        handshake told;         ///< what it said in its handshake
-        std::string place;      ///< where it is, as far as this node knows
-        std::string dialled;    ///< what the endpoint was told: that, and what the operator said
+        std::string listed;  ///< its address in the newest configuration; empty: it is no member
+        /// Of a node that is no member any more: its last address as one.
+        core::on_demand<std::string> elsewhere;
+        handshake told;                       ///< what it said in its handshake
+        std::string place;                    ///< where it is, as far as this node knows
         std::optional<incarnation> answered;  ///< the store that answered at `dialled`
         bool answers = false;                 ///< and no connection with it broke since
+        bool is_dialled = false;
         bool connected = false;  ///< it introduced itself, and no connection with it broke since
         core::on_demand<dial_list::trouble> trouble;
     };
@@ -210,6 +216,10 @@ private:
         if (hint == hints_->end() || hint->second == place) return place;
         return place.empty() ? hint->second : codecs::concat({place, ",", hint->second});
     }
+    /// What the endpoint was told: the place, and what the operator said.
+    std::string dialled(target const& t) const {
+        return t.is_dialled ? with_hint(t.id, t.place) : std::string{};
+    }
     std::string place_of(target const& t) const {
         bool const knows_better = newest_ < t.told.configuration && !t.told.address.empty();
         if (!t.listed.empty()) {
@@ -217,7 +227,7 @@ private:
             bool const is_here = t.answers && t.answered == t.told.who.store;
             return is_here ? t.place : t.told.address;
         }
-        return t.elsewhere.empty() ? t.told.address : t.elsewhere;
+        return !t.elsewhere || t.elsewhere->empty() ? t.told.address : *t.elsewhere;
     }
 
     target* find(node_id id) {

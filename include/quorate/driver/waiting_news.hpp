@@ -6,6 +6,7 @@
 #include <cassert>
 #include <chrono>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -30,19 +31,20 @@ public:
     }
     instant deadline() const { return due_; }
     /// The same until something was reported, and then never. Later news needs another timer.
-    instant first_deadline() const { return told_.empty() ? due_ : instant::max(); }
+    instant first_deadline() const { return told_ ? instant::max() : due_; }
     bool is_due(instant now) const { return due_ <= now; }
     /// Gives `text` if it is news, else nothing. Precondition: it is due.
     std::string take(std::string text, instant now) {
         assert(is_due(now));
         due_ = now + told_after;
-        if (told_ == text) return "";
-        return told_ = std::move(text);
+        if (text.empty()) told_.reset();
+        if (text.empty() || (told_ && *told_ == text)) return "";
+        return told_.get_or_make() = std::move(text);
     }
 
 private:
     instant due_ = instant::max();
-    std::string told_;
+    core::on_demand<std::string> told_;
 };
 
 /// "node 2 at 10.0.0.2:7001, node 3 at 10.0.0.3:7001"

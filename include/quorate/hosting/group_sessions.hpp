@@ -10,6 +10,7 @@
 #include <quorate/core/on_demand.hpp>
 #include <quorate/hosting/introduction.hpp>
 #include <quorate/hosting/link_table.hpp>
+#include <quorate/hosting/shared_identity.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/transports/handshake.hpp>
 #include <string>
@@ -59,6 +60,7 @@ struct session_context {
     duration retry_min;  ///< the first pause after a refused hello
     duration timeout;    ///< the first wait for a reply; the longest pause is 60 times this
     session_effects out{};
+    shared_identity::pool identities{};
 };
 
 /// The sessions of one replica with its peers, as a state machine without I/O. A session replaces
@@ -71,7 +73,9 @@ public:
 
     group_id group() const { return group_; }
     /// What the replica says of itself in handshakes.
-    local_identity const& self() const { return self_; }
+    local_identity self() const { return self_.get(); }
+    /// Saves memory after the constructor and after `introduce`.
+    void share_identity(session_context& c) { self_.share(c.identities); }
     /// Whether the replica dials that host, asks it, or has a session with it.
     bool knows(node_id id) const { return find(id) != nullptr; }
     /// Whether messages may be sent to that host.
@@ -105,14 +109,15 @@ public:
     /// Later handshakes also show a cluster to which the node is still being bound. Once it has a
     /// configuration, they omit its first members: a host that repeats the creation after it was
     /// removed must find that the group exists, and not wait for the creator to name it.
-    void introduce(local_identity const& self) {
-        transports::reintroduce(self_, self);
-        if (self.cluster) self_.cluster = self.cluster;
-        if (self_.cluster && self_.configuration != log_id{})
-            std::string{}.swap(self_.first_members);
+    void introduce(local_identity const& now) {
+        auto known = self();
+        transports::reintroduce(known, now);
+        if (now.cluster) known.cluster = now.cluster;
+        if (known.cluster && known.configuration != log_id{}) known.first_members.clear();
+        self_ = shared_identity{std::move(known)};
     }
     void bind_cluster(cluster_id cluster, session_context& c) {
-        self_.cluster = cluster;
+        self_.bind_cluster(cluster);
         for (peer& p : peers_)
             if (p.who || p.awaits_reply) say_hello(p, c);
     }
@@ -130,7 +135,8 @@ public:
     }
     /// Precondition: that host has answered at `address`. The question follows in `refresh`.
     void ask(node_id id, std::string const& address, session_context& c) {
-        if (id == self_.self.id) return answer(id, transports::to_peer(self_, address), {}, c);
+        if (auto const own = self(); id == own.self.id)
+            return answer(id, transports::to_peer(own, address), {}, c);
         auto& p = at(id, c);
         p.question.get_or_make() = address;
         p.is_question_due = true;
@@ -161,7 +167,7 @@ public:
             if (p.epoch == 0) continue;
             if (p.needs_hello() && p.retry_at <= c.links.now()) say_hello(p, c);
             if (std::exchange(p.is_question_due, false))
-                say(p.id, transports::hello{{}, group_.value, p.id, self_, true}, c);
+                say(p.id, transports::hello{{}, group_.value, p.id, self(), true}, c);
         }
         std::erase_if(peers_, [](peer const& p) {
             return p.address.empty() && !p.question && !p.who && !p.may_be_dead;
@@ -170,7 +176,7 @@ public:
 
     /// Asks that host's replica who it is. The answer begins no session, and the node ignores it.
     void probe(node_id id, session_context& c) const {
-        say(id, transports::hello{{}, group_.value, id, self_, true}, c);
+        say(id, transports::hello{{}, group_.value, id, self(), true}, c);
     }
 
     /// An introduction has arrived over a link that is up.
@@ -199,8 +205,8 @@ private:
     };
 
     void take(peer& p, transports::hello const& h, session_context& c) {
-        transports::hello_reply const reply{transports::judge(self_, group_.value, h),
-                                            {{}, group_.value, {}, self_}};
+        transports::hello_reply const reply{transports::judge(self(), group_.value, h),
+                                            {{}, group_.value, {}, self()}};
         if (h.only_asks) return say(p.id, introduction::answer{reply}, c);
         say(p.id, reply, c);
         if (reply.refusal) refuse(p, reply.refusal, c);
@@ -208,13 +214,13 @@ private:
     }
     void take(peer& p, transports::hello_reply const& r, session_context& c) {
         if (!p.awaits_reply) return;
-        if (auto why = transports::judge_reply(self_, group_.value, p.id, r)) refuse(p, why, c);
+        if (auto why = transports::judge_reply(self(), group_.value, p.id, r)) refuse(p, why, c);
         else begin_session(p, r.identity.sender, c);
     }
     void take(peer& p, introduction::answer const& a, session_context& c) {
         if (!p.question) return;
         answer(p.id, transports::to_peer(a.reply.identity.sender, *std::exchange(p.question, {})),
-               transports::judge_reply(self_, group_.value, p.id, a.reply), c);
+               transports::judge_reply(self(), group_.value, p.id, a.reply), c);
     }
     void take(peer& p, introduction::absent, session_context& c) {
         c.out.presences.push_back({p.id, false});
@@ -272,7 +278,7 @@ private:
     }
 
     void say_hello(peer& p, session_context& c) {
-        say(p.id, transports::hello{{}, group_.value, p.id, self_}, c);
+        say(p.id, transports::hello{{}, group_.value, p.id, self()}, c);
         p.awaits_reply = true;
         if (p.is_reached) return;
         auto const longest = 60 * std::min(c.timeout, clocks::timeout_max / 600);
@@ -295,7 +301,7 @@ private:
     }
 
     group_id group_;
-    local_identity self_;
+    shared_identity self_;
     std::vector<peer> peers_;
 };
 

@@ -249,6 +249,7 @@ public:
                   },
                   ++ports_made_};
         auto& p = ports_.emplace(group.value, std::move(made)).first->second;
+        p.sessions.share_identity(context_);
         // The node dials its peers right after this call, and the hellos should find that done.
         if (kept_.has(group)) attached_.push_back(group);
         refresh(p);
@@ -262,6 +263,10 @@ public:
         set_pending_writes(p, 0);
         set_exposed(p, false);
         ports_.erase(p.sessions.group().value);
+    }
+    void introduce(port& p, local_identity const& self) {
+        p.sessions.introduce(self);
+        p.sessions.share_identity(context_);
     }
     void bind_cluster(port& p, cluster_id c) {
         refresh(p);

@@ -24,7 +24,9 @@ public:
     using source = typename files<Files>::source;
     using options = file_options<Files>;
 
-    explicit lazy_files(options o) : options_{std::move(o)} {}
+    explicit lazy_files(options o) : options_{std::move(o)} {
+        options_.directory.shrink_to_fit();  // a host has one for each replica
+    }
 
     bool has_directory() const { return store_ != nullptr; }
 

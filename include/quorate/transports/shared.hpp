@@ -54,7 +54,7 @@ public:
         if (port_) links_->bind_cluster(*port_, c);
     }
     void introduce(local_identity const& self) {
-        if (port_) port_->sessions.introduce(self);
+        if (port_) links_->introduce(*port_, self);
     }
     void connect(node_id id, std::string const& address) {
         if (port_) links_->connect(*port_, id, address);

@@ -85,4 +85,18 @@ BOOST_FIXTURE_TEST_CASE(a_change_is_reported_once, fixture) {
     BOOST_TEST(!book.take_change({}));
 }
 
+BOOST_FIXTURE_TEST_CASE(a_book_that_freed_its_memory_asks_for_the_configuration, fixture) {
+    configure("first:9");
+    book.release_memory();  // it keeps everything, because this node has announced an address
+    BOOST_TEST(!book.needs_configuration());
+    book.introduce({.self = who(1), .start = {}, .cluster = {}});
+    book.release_memory();
+    BOOST_TEST(!book.needs_configuration());
+    meet(who(2), {":8"});
+    BOOST_TEST(book.needs_configuration());
+    configure("first:9");
+    BOOST_TEST(!book.needs_configuration());
+    BOOST_TEST(client(who(2)) == "first:8");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

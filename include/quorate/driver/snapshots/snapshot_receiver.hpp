@@ -49,8 +49,8 @@ public:
 
     /// What the core asks for. The same again: it has not moved for a while.
     void fetch(core::fetch_request const& r) {
-        if (is_wanted() && wanted_ == r) now_->window.again(), now_->is_head_asked = false;
-        wanted_ = r;
+        if (is_wanted() && *wanted_ == r) now_->window.again(), now_->is_head_asked = false;
+        wanted_.get_or_make() = r;
     }
     bool is_busy() const { return job_ != job::none; }
     /// Whether a second machine exists, or is being loaded.
@@ -86,7 +86,7 @@ public:
     void tidy() { is_tidy_ = false; }
     /// Is none left that is older than those of `kept`?
     bool is_tidy(kept_snapshots const& kept) const { return is_tidy_ && kept == kept_; }
-    std::optional<core::fetch_request> const& wanted() const { return wanted_; }
+    core::on_demand<core::fetch_request> const& wanted() const { return wanted_; }
     work_progress const& progress() const { return loading_; }
     /// Bytes received and bytes loaded. While they rise, up to twice the size of the snapshot, the
     /// core waits.
@@ -285,7 +285,7 @@ private:
     }
 
     snapshot_shelf<Policies>& shelf_;
-    std::optional<core::fetch_request> wanted_;
+    core::on_demand<core::fetch_request> wanted_;
     core::on_demand<transfer> now_;
     core::on_demand<failure> failed_;
     work_progress loading_;
