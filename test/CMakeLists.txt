@@ -159,6 +159,9 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     target_link_libraries(faulty_system PRIVATE quorate::quorate ${CMAKE_DL_LIBS})
     quorate_check(devices 600 "${here}/devices/run" <kv> <faulty_system>)
 
+    quorate_program(write_budget bench/write_budget.cpp LINK quorate::compiled)
+    quorate_check(write_budget 120 <write_budget>)
+
     quorate_program(group_server groups/server.cpp LINK quorate::hosted)  # also for bench/groups.py
     quorate_check(group_faults 1200 "${here}/groups/faults.py" <group_server>)
     quorate_check(group_operation 1200 "${here}/groups/operation.py" <shard_server> <quoratectl>)
@@ -285,6 +288,7 @@ quorate_bench(deadlines quorate::compiled quorate::hosted)
 quorate_bench(failover quorate::compiled)
 quorate_bench(keyed_stock quorate::serve)
 quorate_bench(open_loop quorate::compiled)
+quorate_bench(timeline quorate::compiled)
 quorate_bench(tls OpenSSL::SSL)
 find_library(QUORATE_COWSQL_RAFT raft)
 find_library(QUORATE_UV uv)

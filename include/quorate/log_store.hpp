@@ -204,6 +204,21 @@ concept log_submitter = std::same_as<typename S::submitter, S> && requires(S& s,
     { s.confirm_sync() } -> std::same_as<bool>;
 };
 
+/// An optional refinement of a log_submitter: the write of the next sync starts while a submitted
+/// sync is in flight, so that entries on a slow disk do not wait for two syncs. The syncs still end
+/// one at a time, in order. The store names itself as `overlapper`, as a log_submitter does. The
+/// node may call its `is_maintenance_due` while a submitted sync is in flight.
+template <class S>
+concept log_overlapper =
+    log_submitter<S> && std::same_as<typename S::overlapper, S> &&
+    requires(S& s, S const& view, int signal) {
+        // Strand, between a `submit_sync` that returned true and its `confirm_sync`: hands all that
+        // is staged to the device. False if it did nothing. After true, the next `begin_sync` takes
+        // only these records, and the signal of that sync may come before its `submit_sync`.
+        { s.submit_next_sync(signal) } -> std::same_as<bool>;
+        { view.has_sync_ended() } -> std::convertible_to<bool>;
+    };
+
 /// An optional refinement: the store shares its log, and its syncs, with other stores on the node's
 /// strand. It is `blocking`, but only `open` blocks. The node makes all later calls in place, on
 /// the strand, and asks for no durable mark. The store names itself as `sharer`, as a
@@ -250,6 +265,12 @@ constexpr void warn_of_ignored_store_members() {
                                  "log_store: submit_sync is ignored; it needs a member type "
                                  "submitter that is the store's own type, and public bool "
                                  "submits(), bool submit_sync(int) and bool confirm_sync()");
+    if constexpr (log_submitter<S> && !log_overlapper<S> &&
+                  !requires { requires !std::same_as<typename S::overlapper, S>; })
+        QUORATE_WARN_IF_PUBLIC(S, submit_next_sync,
+                               "log_store: submit_next_sync is ignored; it needs a member type "
+                               "overlapper that is the store's own type, and public bool "
+                               "submit_next_sync(int) and bool has_sync_ended() const");
     if constexpr (!log_sharer<S> && !requires { requires !std::same_as<typename S::sharer, S>; })
         QUORATE_WARN_IF_DECLARED(
             S, when_durable,

@@ -161,6 +161,32 @@ BOOST_AUTO_TEST_CASE(a_node_restarts_after_a_crash_with_a_write_in_flight) {
     }
 }
 
+// The device also refuses, shortens and delays writes, and signals them early or late
+// (rule: overlapping-writes-share-no-block).
+BOOST_AUTO_TEST_CASE(large_writes_overlap_on_a_slow_disk_and_survive_a_crash) {
+    std::uint64_t overlapped = 0;
+    int crashes_with_two = 0;
+    for (std::uint64_t seed = 1; seed <= test::stories(20); ++seed) {
+        BOOST_TEST_INFO_SCOPE("seed " << seed);
+        auto o = direct_options(1);
+        o.segment_bytes = 2U << 20U;
+        direct_scene s{seed, o};
+        sim::latency const slow{milliseconds{1}, milliseconds{4}};
+        s.c.disk(1).speed = &slow;
+        auto const has_two = [&] { return s.c.run_of(1).writes_in_flight == 2; };
+        for (std::uint64_t i = 0; i < 200 && !(50 + seed < i && has_two()); ++i) {
+            s.c.write(1, 2500);
+            s.c.run_for(milliseconds{1});
+        }
+        overlapped += s.c.run_of(1).syncs_overlapped;
+        crashes_with_two += has_two() ? 1 : 0;
+        s.c.crash_now(1, seed % 4 == 0 ? sim::crash::process : sim::crash::power);
+        s.settle();
+    }
+    BOOST_TEST(overlapped > 100U);
+    BOOST_TEST(crashes_with_two > 10);
+}
+
 // (rule: stalled-leader-offers-office)
 // (rule: lock-outlasts-writes)
 BOOST_AUTO_TEST_CASE(a_leader_whose_write_hangs_hands_over_and_its_stop_waits_for_the_write) {

@@ -5,6 +5,7 @@
 
 #include <boost/asio/post.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -124,6 +125,16 @@ private:
     bool submit_sync();
     /// Ends the submitted sync when the system has signalled its end.
     void await_sync();
+    /// The same after the wait. `has_come` is false if that has failed.
+    void end_sync(bool has_come);
+    bool awaits_sync() const { return signal_.is_awaited(); }
+    /// Precondition: `awaits_sync()`.
+    void submit_next_sync([[maybe_unused]] instant now) {
+        assert(awaits_sync());
+        if constexpr (log_stores::log_overlapper<typename Policies::log_store> &&
+                      !std::is_same_v<signal_type, no_sync_signal<strand_type>>)
+            replica_.disk().submit_next(signal_.open(link_.strand()), now);
+    }
 
     // A piece of work of a lane, on its way to where it may block and back.
     void start_job(lane which);
@@ -218,7 +229,7 @@ void running_engine<Policies>::complete_batch(gathered* calls) {
     if (!replica_.is_open() && !signal_.is_awaited()) signal_.close();
     replica_.end_batch();
     if constexpr (rules_of<Policies>::rests)
-        if (!scheduled_ && replica_.is_idle()) release_memory();
+        if (!scheduled_ && (replica_.is_idle() || replica_.take_settled())) release_memory();
     // Requests may still come after the node is gone, and no batch would answer them.
     if (replica_.is_over() && inbox_.try_close()) link_.finish();
 }
@@ -242,7 +253,8 @@ bool running_engine<Policies>::submit_sync() {
     } else {
         if (!replica_.is_open()) return false;
         if (!disk.submit_with(signal_, link_.strand(), options_.disk.has_value())) return false;
-        await_sync();
+        if (disk.has_ended_early()) link_.defer([self = pointer{this}] { self->end_sync(true); });
+        else await_sync();
         return true;
     }
 }
@@ -250,12 +262,17 @@ bool running_engine<Policies>::submit_sync() {
 template <class Policies>
 void running_engine<Policies>::await_sync() {
     if constexpr (!std::is_same_v<signal_type, no_sync_signal<strand_type>>)
-        signal_.async_wait([self = pointer{this}](bool has_come) {
-            auto& disk = self->replica_.disk();
-            if (has_come && !disk.has_ended()) return self->await_sync();
-            if (!has_come || !disk.confirm()) return self->start_job(lane::disk);
-            self->run_batch([&] { self->replica_.end(lane::disk); });
-        });
+        signal_.async_wait([self = pointer{this}](bool has_come) { self->end_sync(has_come); });
+}
+
+template <class Policies>
+void running_engine<Policies>::end_sync([[maybe_unused]] bool has_come) {
+    if constexpr (!std::is_same_v<signal_type, no_sync_signal<strand_type>>) {
+        auto& disk = replica_.disk();
+        if (has_come && !disk.has_ended()) return await_sync();
+        if (!has_come || !disk.confirm()) return start_job(lane::disk);
+        run_batch([&] { replica_.end(lane::disk); });
+    }
 }
 
 template <class Policies>

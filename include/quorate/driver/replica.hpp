@@ -116,7 +116,7 @@ public:
         if (keeps_time()) machine_.time().begin_batch(pump_.view());
     }
     /// Takes what the transport and the callers have brought, and does all that is due. It asks
-    /// the engine only to `start_job(lane)` and to `submit_sync()`. True if another batch should
+    /// the engine only to `start_job(lane)` and to submit syncs. True if another batch should
     /// follow at once.
     template <class Engine>
     bool run_batch(std::vector<mail::letter>& letters, gathered& calls, Engine& engine) {
@@ -171,10 +171,21 @@ public:
 
     /// Whether the node rests or pauses, so that its next batch is probably far away.
     bool is_idle() const { return is_open() && pump_.raft() && !pump_.raft()->is_awake(); }
+    /// True once per term, when its first entries are applied. A host starts thousands of nodes at
+    /// a time, and their buffers would add up until they rest. The process keeps that memory.
+    bool take_settled() {
+        if (!conductor_.runs() || !pump_.works()) return false;
+        auto const& raft = *pump_.raft();
+        if (settled_in_ == raft.current_term() || machine_.applied() != raft.last_index() ||
+            raft.term_at(raft.last_index()) != raft.current_term())
+            return false;
+        settled_in_ = raft.current_term();
+        return true;
+    }
     /// Frees what only a busy node needs. Call it between two batches; jobs may be running.
-    /// Precondition: `is_idle()`.
+    /// Precondition: the core has started.
     void release_memory() {
-        assert(is_idle());
+        assert(pump_.raft());
         network_.release_memory();
         disk_.release_memory();
         machine_.release_memory();
@@ -438,6 +449,11 @@ private:
                 used = true;
             }
         }
+        // The record of the types goes first here, too (rule: types-checked-at-open).
+        if constexpr (log_stores::log_overlapper<store_type>)
+            if (engine.awaits_sync() && is_open() && pump_.works() && disk_.wants_overlap() &&
+                !must_record_types())
+                engine.submit_next_sync(pump_.now());
         return used;
     }
     bool begin_disk() {
@@ -639,6 +655,7 @@ private:
     status_waiters status_waiters_;
     core::on_demand<failure> types_failure_;  ///< from the job that writes the record
     shortage_pause types_pause_;  ///< before the record is written again after a failure
+    term settled_in_;
     disk_use disk_use_ = disk_use::none;
 };
 

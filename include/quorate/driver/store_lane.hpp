@@ -144,8 +144,9 @@ public:
     /// Whether the entries handed to the store and not durable yet have reached either bound.
     /// Without a bound they would fill the memory while a disk stalls.
     bool is_behind(std::uint64_t entries_max, std::uint64_t bytes_max) const {
-        return entries_max <= staged_.entries + syncing_.entries ||
-               bytes_max <= staged_.bytes + syncing_.bytes;
+        auto const next = next_ ? next_->what : handed{};
+        return entries_max <= staged_.entries + next.entries + syncing_.entries ||
+               bytes_max <= staged_.bytes + next.bytes + syncing_.bytes;
     }
 
     /// Takes the next call, if none is under way. False if there is nothing to do. A node that
@@ -156,6 +157,7 @@ public:
             if (!closing_) return !failed && pause_.has_passed(now);
             what_ = disk_call::none;
             *call_ = {};
+            next_.reset();
             pause_ = {};
         }
         if (call() != disk_call::none || closed_) return false;
@@ -190,6 +192,25 @@ public:
         int const descriptor = signal.open(strand);
         return 0 <= descriptor && submit(descriptor);
     }
+    /// Whether the staged entries should not wait for the submitted sync (log_overlapper). A fast
+    /// disk gains too little for the smaller batches, and other calls must get their turns.
+    /// Precondition: a submitted sync is in flight.
+    bool wants_overlap() {
+        assert(call() == disk_call::sync);
+        return staged_.entries != 0 && overlap_sync <= turns_.shortest_sync() && !has_next() &&
+               !closing_ && !call_->bad && (!reads_ || reads_->empty()) && !is_maintenance_due();
+    }
+    /// Starts the write of the next sync, if the store can. Precondition: `wants_overlap()`.
+    void submit_next(int signal, instant now) {
+        assert(wants_overlap());
+        auto& next = next_.get_or_make();
+        if (!attempt([&] { return store_.submit_next_sync(signal); })) return;
+        next = {std::exchange(staged_, {}), now};
+        turns_.on_overlap();
+    }
+    /// Whether the sync that `begin` took was started by `submit_next`, and has ended already. Its
+    /// signal may then have been taken for that of the previous sync.
+    bool has_ended_early() const { return syncing_.is_early && has_ended(); }
     /// On the strand, after a signal. False: the signal was early, and `confirm` would wait.
     bool has_ended() const {
         if constexpr (requires { store_.has_sync_ended(); }) return store_.has_sync_ended();
@@ -197,7 +218,7 @@ public:
     }
     /// On the strand, behind the signal. True: `end` follows. False: `run` must follow.
     bool confirm() {
-        return attempt([&] { return store_.confirm_sync(); });
+        return !call_->bad && attempt([&] { return store_.confirm_sync(); });
     }
 
     /// Blocks. Called where the store may block.
@@ -305,7 +326,9 @@ public:
 
 private:
     static constexpr duration quick_sync = std::chrono::milliseconds{10};
+    static constexpr duration overlap_sync = std::chrono::microseconds{500};
 
+    bool has_next() const { return next_ && next_->what.entries != 0; }
     template <class Call>
     bool attempt(Call call) {
         bool succeeded = false;
@@ -314,6 +337,8 @@ private:
     }
     /// Chooses the next call. A read is moved from the queue to `call_`.
     disk_call next(bool failed, instant now) {
+        // Closing would wait for that write too, and could then not leave the durability mark.
+        if (has_next() && !failed) return disk_call::sync;
         if (closing_) return disk_call::close;
         if (failed) return disk_call::none;
         if (open_wanted_) return disk_call::open;
@@ -335,7 +360,10 @@ private:
         else return false;
     }
     void begin_sync() {
-        syncing_ = std::exchange(staged_, {});
+        bool const is_early = has_next();
+        syncing_ = std::exchange(is_early ? next_->what : staged_, {});
+        syncing_.is_early = is_early;
+        if (is_early) call_->since = next_->since;
         unmarked_ = store_.staged();
         mark_wanted_ = false;
         store_.begin_sync();
@@ -348,16 +376,23 @@ private:
         std::uint64_t bytes = 0;
         bool binding = false;     ///< the store was bound to a cluster
         bool maintained = false;  ///< a piece of maintenance was done
+        bool is_early = false;    ///< its write started during the previous sync
         void add(entry_run const& r) {
             entries += r.count;
             bytes += r.bytes.size();
         }
     };
 
+    struct early_sync {
+        handed what;  ///< without entries if there is none
+        instant since{};
+    };
+
     Store store_;
     std::uint64_t appended_bytes_ = 0;
-    handed staged_;         ///< since the last sync began
-    handed syncing_;        ///< what the sync under way took
+    handed staged_;   ///< since the last sync began
+    handed syncing_;  ///< what the sync under way took
+    core::on_demand<early_sync> next_;
     duration last_sync_{};  ///< how long it took
     instant synced_at_{};
     core::on_demand<read_queue> reads_;

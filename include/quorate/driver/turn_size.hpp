@@ -29,17 +29,28 @@ public:
     void on_synced(duration took) {
         using std::chrono::microseconds;
         sync_ = std::clamp<duration>(std::min(took, sync_ + sync_ / 32), microseconds{entries_min},
-                                     microseconds{entries_max});
+                                     sync_max);
+        if (overlaps_for_ != 0) --overlaps_for_;
     }
+    /// The estimate of the disk's fixed cost.
+    duration shortest_sync() const { return sync_; }
+    /// The store has had two syncs in flight. Groups then rarely wait for each other's syncs, and
+    /// can be smaller, unless the disk is so slow that the CPU time hardly counts.
+    void on_overlap() { overlaps_for_ = overlap_syncs; }
     /// The most entries for the next turn, when `due` are committed and not applied. It leaves no
     /// remainder that is smaller than a group, since that would cost a sync of its own.
     std::uint32_t entries(std::uint64_t due) const {
-        auto const group = static_cast<std::uint32_t>(sync_ / std::chrono::microseconds{1});
-        return due < std::uint64_t{2} * group ? entries_max : group;
+        auto group = static_cast<std::uint32_t>(sync_ / std::chrono::microseconds{1});
+        if (overlaps_for_ != 0) group = std::min(group, std::max(group / 8, entries_max / 4));
+        return due < std::uint64_t{2} * group ? entries_max : std::min(group, entries_max);
     }
 
 private:
-    duration sync_ = std::chrono::microseconds{entries_max};
+    static constexpr unsigned overlap_syncs = 4096;
+    static constexpr duration sync_max = std::chrono::microseconds{8 * entries_max};
+
+    duration sync_ = sync_max;
+    unsigned overlaps_for_ = 0;  ///< for so many more syncs
 };
 
 }  // namespace quorate::inline v1::driver

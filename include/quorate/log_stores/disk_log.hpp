@@ -8,11 +8,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <limits>
+#include <optional>
 #include <quorate/codecs/match.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/log_stores/batch_builder.hpp>
 #include <quorate/log_stores/direct_batch.hpp>
+#include <quorate/log_stores/direct_queue.hpp>
 #include <quorate/log_stores/entry_cursor.hpp>
 #include <quorate/log_stores/log_repair.hpp>
 #include <quorate/log_stores/recovery.hpp>
@@ -32,8 +34,8 @@
 namespace quorate::inline v1::log_stores {
 
 /// The blocking half of the write-ahead log: the stream on the disk. `wal` calls it on the disk's
-/// executor, but for `submit` and `confirm`, and never twice at once. Invariant: once `sync` has
-/// failed, nothing is written any more, and every call gives that failure
+/// executor, but for `submit`, `submit_next` and `confirm`, and never twice at once. Invariant:
+/// once `sync` has failed, nothing is written any more, and every call gives that failure
 /// (rule: failed-sync-is-final; Z11).
 template <class Files>
 class disk_log {
@@ -66,11 +68,14 @@ public:
     /// begun. Unless `confirm` gives true, `sync` must follow with the same records, and goes on
     /// where this has stopped.
     bool submit(std::span<staged_record const> records, int signal);
+    /// Begins the direct write of the next sync while one is in flight. False if it did nothing.
+    /// Otherwise these records must be those of the next `submit` or `sync`.
+    bool submit_next(std::span<staged_record const> records, int signal);
     bool has_write_ended() const { return direct_.has_ended(); }
     /// Waits for that write. True if the records are durable.
     bool confirm() {
         if constexpr (direct_files<Files>)
-            if (direct_.confirm(writer_)) {
+            if (direct_.current().confirm(writer_)) {
                 note_synced(false);
                 last_sync_ = sync_path::direct;
                 return true;
@@ -99,6 +104,12 @@ public:
 
 private:
     using stream_type = stream_reader<Files>;
+    /// A batch that was submitted before its own sync began.
+    struct early_batch {
+        stream_position begin;
+        stream_position durable;  ///< what its header says
+        std::size_t records = 0;
+    };
 
     failure open_segments(open_request const& request, recovered_log& out);
     failure begin_run(std::uint64_t sequence, found_stream& found, work_progress* progress);
@@ -109,11 +120,8 @@ private:
                          std::uint64_t bytes_max, entry_runs& out);
     bool write_directly(std::span<staged_record const> records, int signal);
     failure write_batches(std::span<staged_record const> records);
-    void note_synced(bool is_mark) {
-        noted_ = 0;
-        durable_ = {end_.at, durable_.end, is_mark};
-        stream_.forget();
-    }
+    void pad_batch(std::uint64_t offset);
+    void note_synced(bool is_mark);
     failure flush();
     failure write_batch();
     batch_header next_header() const {
@@ -156,12 +164,14 @@ private:
     stream_type stream_;
     segment_writer<Files> writer_;
     // Behind the file that it writes, so that it ends before that file and before the lock.
-    std::conditional_t<direct_files<Files>, direct_batch<Files>, no_direct_batch<Files>> direct_;
+    std::conditional_t<direct_files<Files>, direct_queue<Files>, no_direct_queue<Files>> direct_;
     batch_builder builder_;
     log_image image_;  // of all configurations it has only those of the base
     // Where the next batch goes. `image_` is ahead of that: it also has what the builder holds.
     checkpoint end_;
     durable_mark durable_;
+    std::optional<early_batch> early_next_;     // follows the sync in progress
+    std::optional<early_batch> early_current_;  // belongs to the sync in progress
     std::uint32_t seed_ = 0;
     std::size_t noted_ = 0;     // records of the sync under way that are written or in the builder
     bool needs_check_ = false;  // `submit` has left the direct write of this sync to `sync`
@@ -319,6 +329,7 @@ failure disk_log<Files>::sync(std::span<staged_record const> records) {
     failed_ = f ? std::move(f) : writer_.sync();
     if (failed_) return failed_;
     note_synced(records.empty());
+    if (early_current_) return {};  // the next batch is held, and its sync does the rest
     direct_.prepare(writer_);
     // Clients wait for a sync with records. It removes a segment only if it has begun a new one.
     if (!records.empty() && stream_.segments().back().base < begin) return {};
@@ -327,11 +338,14 @@ failure disk_log<Files>::sync(std::span<staged_record const> records) {
     return failed_;
 }
 
-/// A direct write makes only its own blocks durable. That is enough: every sync before it has left
-/// nothing behind that is not.
+/// A direct write makes only its own blocks durable. That is enough: it is confirmed only after
+/// all syncs before it.
 template <class Files>
 bool disk_log<Files>::submit(std::span<staged_record const> records, int signal) {
-    if (failed_ || !direct_.ask() || records.empty()) return false;
+    if (failed_) return false;
+    bool const is_ready = direct_.current().ask();
+    if (early_current_) return direct_.current().is_submitted();
+    if (!is_ready || records.empty()) return false;
     // A new base depends on a snapshot in this directory, and only `sync` may wait to check that
     // the directory has not moved (rule: directory-is-fixed). `sync` then writes directly.
     auto const is_base = [](staged_record const& r) {
@@ -343,16 +357,68 @@ bool disk_log<Files>::submit(std::span<staged_record const> records, int signal)
 
 template <class Files>
 bool disk_log<Files>::write_directly(std::span<staged_record const> records, int signal) {
+    auto& batch = direct_.current();
     begin_batches(true);
     while (noted_ < records.size()) {
         codecs::match(records[noted_++], [&](auto const& r) { take(r); });
-        if (batch_bytes_max <= builder_.total()) return direct_.decline(), false;
+        if (batch_bytes_max <= builder_.total()) return batch.decline(), false;
     }
-    if (!direct_.fits(writer_, builder_.total())) return false;
+    pad_batch(writer_.offset());
+    if (!batch.fits(writer_, builder_.total())) return false;
     auto h = next_header();
-    direct_.hold(builder_.finish(h, seed_));
+    batch.hold(writer_.offset(), builder_.finish(h, seed_));
     pass_batch(h);
-    return direct_.submit(writer_, signal);
+    return batch.submit(writer_, signal);
+}
+
+/// Only entries overlap a sync, so nothing else of the log's state is ahead of it. A small batch
+/// waits, because it is not padded and would keep the next one from overlapping.
+///
+/// The format lets a batch say only that all before it is durable, or repeat the previous batch. So
+/// recovery cannot detect damage within a chain of overlapping batches, and the chain is no larger
+/// than one batch may be (rule: damage-is-no-torn-tail).
+template <class Files>
+bool disk_log<Files>::submit_next(std::span<staged_record const> records, int signal) {
+    if (failed_ || !direct_.ask_for_next()) return false;
+    auto const chain_begin = early_current_ ? early_current_->durable : durable_.end;
+    std::uint64_t bytes = batch_header_size;
+    for (auto const& record : records) {
+        auto const* const run = std::get_if<entry_run>(&record);
+        if (run) bytes += section_header_size + run->bytes.size();
+        if (!run || batch_bytes_max <= end_.at - chain_begin + bytes) return false;
+    }
+    if (!direct_.should_pad(bytes) || !direct_.has_room_for_next(writer_, bytes)) return false;
+    early_next_ = {end_.at, chain_begin, records.size()};
+    builder_.clear();
+    for (auto const& record : records) take(std::get<entry_run>(record));
+    pad_batch(0);
+    auto h = next_header();
+    h.durable = chain_begin;
+    direct_.submit_next(writer_, builder_.finish(h, seed_), signal);
+    pass_batch(h);
+    return true;
+}
+
+/// If writes overlap, pads a large batch that begins at this offset to a block boundary.
+template <class Files>
+void disk_log<Files>::pad_batch(std::uint64_t offset) {
+    if (!direct_.should_pad(builder_.total())) return;
+    auto const block = Files::direct_writer::block_bytes();
+    auto const end = offset + batch_header_size + builder_.bytes();
+    auto const gap = static_cast<std::size_t>((block - end % block) % block);
+    if (gap == 0) return;
+    builder_.add_filler(gap < section_header_size ? gap + block : gap);
+}
+
+/// The sync in progress has succeeded. An early batch becomes that of the next sync.
+template <class Files>
+void disk_log<Files>::note_synced(bool is_mark) {
+    durable_ = {early_next_ ? early_next_->begin : end_.at,
+                early_current_ ? early_current_->durable : durable_.end, is_mark};
+    early_current_ = std::exchange(early_next_, std::nullopt);
+    noted_ = early_current_ ? early_current_->records : 0;
+    direct_.pop();
+    stream_.forget();
 }
 
 /// Can the log be read without its oldest segment? No entry of it may stand there, and what the log
@@ -530,6 +596,7 @@ void disk_log<Files>::release() {
     stream_.set_segments({});
     directory_.leave();
     noted_ = 0;
+    early_next_ = early_current_ = std::nullopt;
 }
 
 }  // namespace quorate::inline v1::log_stores

@@ -92,7 +92,9 @@ concept files = std::copyable<F> && file_directory<F> && file_bytes<F>;
 /// `F` as its `files`, so that a class which is derived from `F` and changes `write` or `sync` is
 /// not passed by. Its destructor does what `close` does. If it has `keep_locked(lock)`, it is given
 /// the directory's lock before `prepare`, and that file stays open until `close`. If its signal
-/// may come too early, it has `has_ended()`, which is true if `collect` would not wait.
+/// may come too early, it has `has_ended()`, which is true if `collect` would not wait. If it has
+/// `release_lock()`, that is called when direct writes pause, with none in flight. If it has the
+/// static members `huge_page_bytes` and `use_huge_page(span)`, large batches get such a buffer.
 template <class F>
 concept direct_files =
     std::same_as<typename F::direct_writer::files, F> &&
@@ -114,6 +116,15 @@ concept direct_files =
         // Blocks until no write is under way. `prepare` may follow.
         { w.close() } -> std::same_as<void>;
     };
+
+/// Direct writes may overlap if the writer has `has_ended`, and names itself as `overlapper`, so
+/// that a derived class is not affected. Two writers then write different blocks of one file at the
+/// same time, with the same signal.
+template <class F>
+concept overlapping_files = direct_files<F> && requires(typename F::direct_writer const& w) {
+    requires std::same_as<typename F::direct_writer::overlapper, typename F::direct_writer>;
+    w.has_ended();
+};
 
 /// What a file policy may have besides: a way to keep a store with its directory
 /// (rule: directory-is-fixed). The policy names itself as `resolver`, so that a derived class that

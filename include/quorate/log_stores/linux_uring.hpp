@@ -105,9 +105,9 @@ public:
 
     /// Returns false if the system refuses. Does nothing if the queue is open.
     ///
-    /// A write can outlive a process that is killed. While one is in flight, the ring therefore
-    /// holds the file `lock` and with it its flock (rule: lock-outlasts-writes). That descriptor
-    /// must stay open until `close`; negative: there is none.
+    /// A write can outlive a process that is killed. From a write until `release_lock`, the ring
+    /// therefore holds the file `lock` and with it its flock (rule: lock-outlasts-writes). That
+    /// descriptor must stay open until `close`; negative: there is none.
     bool open(int lock = -1) {
         if (ring_ >= 0) return true;
         lock_ = lock;
@@ -127,7 +127,13 @@ public:
                 ::munmap(old.data(), old.size());
         ::close(std::exchange(ring_, -1));
         signal_ = -1;
-        reads_flags_ = false;
+        reads_flags_ = holds_lock_ = false;
+    }
+    /// Call it when writes pause. The kernel frees a ring some milliseconds after its process has
+    /// ended, so a ring that always held the lock would delay every restart. It does nothing while
+    /// a write is in flight.
+    void release_lock() {
+        if (holds_lock_ && !is_in_flight_) holds_lock_ = !hold(-1);
     }
 
     /// Blocks. Returns true if the system rejects a write of no bytes with a flag that does not
@@ -166,7 +172,6 @@ public:
         std::memcpy(&done, &rings_[at.completions + (head & load(at.mask)) * sizeof done],
                     sizeof done);
         store(at.head, head + 1);
-        hold(-1);
         return done.result;
     }
 
@@ -197,7 +202,9 @@ private:
 
     bool start(int descriptor, std::uint64_t offset, bytes_view bytes, int signal,
                std::uint32_t write_flags) {
-        if (ring_ < 0 || is_in_flight_ || !use_signal(signal) || !hold(lock_)) return false;
+        if (ring_ < 0 || is_in_flight_ || !use_signal(signal)) return false;
+        holds_lock_ = holds_lock_ || hold(lock_);
+        if (!holds_lock_) return false;
         uring::submission request{};
         request.operation = uring::write_operation;
         // Without a worker, the kernel tries the write in the calling thread. That thread then
@@ -216,11 +223,9 @@ private:
         is_in_flight_ = enter(1, 0) == 1 || load(at.head) != tail;
         if (is_in_flight_) return true;
         store(at.tail, tail);  // a request that stayed in the ring would start with the next one
-        hold(-1);
         return false;
     }
-    /// Lets the ring hold this file, or none. The kernel frees a ring some milliseconds after its
-    /// process has ended, so a ring that always held the lock would refuse every quick restart.
+    /// Lets the ring hold this file, or none.
     bool hold(int descriptor) const {
         uring::files_update const update{0, 0, reinterpret_cast<std::uintptr_t>(&descriptor)};
         return change(uring::registration::update_files, &update);
@@ -256,6 +261,7 @@ private:
     int ring_ = -1;    ///< negative while the queue is closed
     int signal_ = -1;  ///< the eventfd that is registered with the ring
     int lock_ = -1;
+    bool holds_lock_ = false;
     bool is_in_flight_ = false;
     bool reads_flags_ = false;
     uring::parameters layout_{};

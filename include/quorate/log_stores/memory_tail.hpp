@@ -29,7 +29,7 @@ public:
         head_ = 0;
         bytes_ = 0;
         base_ = base;
-        last_ = taken_ = durable_ = last;
+        last_ = next_ = taken_ = durable_ = last;
     }
     log_index base() const { return base_; }
     log_index last() const { return last_; }
@@ -51,6 +51,7 @@ public:
             runs_.push_back(kept);
         }
         last_ = std::min(last_, i);
+        next_ = std::min(next_, i);
         taken_ = std::min(taken_, i);
         durable_ = std::min(durable_, i);
     }
@@ -61,6 +62,10 @@ public:
     }
     /// A sync took everything appended so far.
     void taken() { taken_ = last_; }
+    /// The next sync will take only what was appended so far.
+    void set_aside() { next_ = last_; }
+    /// That sync has begun.
+    void taken_aside() { taken_ = next_; }
     /// The sync that took it has succeeded.
     void synced() {
         durable_ = taken_;
@@ -134,6 +139,7 @@ private:
     std::uint64_t bytes_ = 0;  // of runs_
     log_index base_;           // the log as staged begins behind it
     log_index last_;           // of the log as staged
+    log_index next_;           // of what was set aside; <= last_
     log_index taken_;          // of what the running sync took; <= last_
     log_index durable_;        // what a sync made durable and no truncation replaced; <= taken_
 };

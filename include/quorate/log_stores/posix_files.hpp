@@ -37,6 +37,7 @@
 #include <vector>
 
 #ifdef __linux__
+#include <sys/mman.h>
 #include <sys/vfs.h>
 #endif
 
@@ -140,11 +141,18 @@ private:
 class posix_files::direct_writer {
 public:
     using files = posix_files;
+    using overlapper = direct_writer;
+    static constexpr std::size_t huge_page_bytes = 2U << 20U;
 
     explicit direct_writer(posix_files const&) {}
     static std::size_t block_bytes() { return page_bytes(); }
+    /// Only a hint. `memory` is aligned to its size, and not used yet.
+    static void use_huge_page(std::span<std::byte> memory) {
+        ::madvise(memory.data(), memory.size(), MADV_HUGEPAGE);
+    }
 
     void keep_locked(file const& lock) { lock_ = lock.descriptor(); }
+    void release_lock() { queue_.release_lock(); }
     /// The file leaves the cache here at once, so that each write need not evict its own pages.
     bool prepare(file& f) {
         return (f.direct_descriptor_ >= 0 || open_direct(f)) && queue_.open(lock_) &&

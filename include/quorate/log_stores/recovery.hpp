@@ -114,11 +114,12 @@ public:
         while (!limit || end_.at < *limit) {
             plain_.begin(image_);
             auto const h = check_batch(stream_, end_.at, seed_, end_.previous, [&](auto& walk) {
+                if (walk.kind() == record_kind::filler) return;
                 if (plain_.take(walk) && !pass_on(walk.entry(), walk.place())) plain_ = {};
             });
             if (!h) break;
             // The first batch of a sync knows everything before it to be durable. The others of
-            // that sync know no more.
+            // that sync, and those that overlap it, know no more.
             if (h->durable == end_.at) end_.durable = {end_.at, end_.previous, image_.state};
             if (h->durable != end_.durable.at || !apply(*h)) {
                 end_.contradiction = true;

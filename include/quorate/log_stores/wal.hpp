@@ -14,6 +14,7 @@
 #include <quorate/log_stores/wal_options.hpp>
 #include <quorate/space.hpp>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -43,6 +44,7 @@ public:
 
     using options = wal_options<Files>;
     using submitter = wal;
+    using overlapper = std::conditional_t<overlapping_files<Files>, wal, void>;
 
     explicit wal(options o)
         : directory_{resolved<Files>(std::move(o.directory))},
@@ -85,11 +87,12 @@ public:
     }
     void bind_cluster(cluster_id c) { staged_.emplace_back(c); }
 
-    bool staged() const { return !staged_.empty(); }
+    bool staged() const { return !staged_.empty() || !next_.empty(); }
     void begin_sync() {
         assert(taken_.empty());
-        taken_.swap(staged_);
-        tail_.taken();
+        if (next_.empty()) tail_.taken();
+        else tail_.taken_aside();
+        taken_.swap(next_.empty() ? staged_ : next_);
     }
     failure sync() { return disk_.sync(taken_); }
     bool submits() const { return writes_directly_; }
@@ -97,6 +100,14 @@ public:
         requires direct_files<Files>
     {
         return writes_directly_ && disk_.submit(taken_, signal);
+    }
+    bool submit_next_sync(int signal)
+        requires overlapping_files<Files>
+    {
+        if (!next_.empty() || !disk_.submit_next(staged_, signal)) return false;
+        next_.swap(staged_);
+        tail_.set_aside();
+        return true;
     }
     bool has_sync_ended() const { return disk_.has_write_ended(); }
     bool confirm_sync() { return disk_.confirm(); }
@@ -129,6 +140,7 @@ public:
         result.second = check_options();
         if (!result.second) result.second = disk_.open(request, result.first);
         staged_.clear();
+        next_.clear();
         taken_.clear();
         tail_.reset(result.first.base.index, result.first.last);
         return result;
@@ -153,6 +165,7 @@ private:
     bool writes_directly_;
     memory_tail tail_;                   // strand
     std::vector<staged_record> staged_;  // strand
+    std::vector<staged_record> next_;    // strand: submitted ahead of their sync
     std::vector<staged_record> taken_;   // handed over: strand, then disk during sync, then strand
     disk_log<Files> disk_;               // disk
 };

@@ -219,6 +219,7 @@ private:
 class files::direct_writer {
 public:
     using files = sim::files;
+    using overlapper = direct_writer;
 
     explicit direct_writer(files const& on) : files_{on} {}
     direct_writer(direct_writer&&) = default;

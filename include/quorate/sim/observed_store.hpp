@@ -30,6 +30,7 @@ public:
     /// Whether it is the store of a host's replica. The host's log then does the writing.
     static constexpr bool is_shared = log_stores::log_sharer<Store>;
     using submitter = std::conditional_t<is_shared, void, observed_store>;
+    using overlapper = std::conditional_t<log_stores::log_overlapper<Store>, observed_store, void>;
     using sharer = std::conditional_t<is_shared, observed_store, void>;
     static constexpr bool blocking = Store::blocking;
 
@@ -99,6 +100,7 @@ public:
     bool staged() { return inner_.staged(); }
     void begin_sync() {
         if (!owner_->dead) oracle_->on_begin_sync(owner_->node);
+        is_early_ = std::exchange(has_next_, false);
         inner_.begin_sync();
     }
     failure sync() {
@@ -120,11 +122,21 @@ public:
             auto const before = owner_->writes_submitted;
             if (!submits() || !inner_.submit_sync(signal)) return false;
             // A store that does not use files::direct_writer cannot reach the simulated signal.
-            if (owner_->writes_submitted == before) owner_->signal.raise(signal);
+            if (owner_->writes_submitted == before && !is_early_) owner_->signal.raise(signal);
             return true;
         } else {
             return false;
         }
+    }
+    bool submit_next_sync(int signal)
+        requires log_stores::log_overlapper<Store>
+    {
+        auto const before = owner_->writes_submitted;
+        if (!inner_.submit_next_sync(signal)) return false;
+        if (owner_->writes_submitted == before) owner_->signal.raise(signal);
+        if (!owner_->dead) oracle_->on_submit_next_sync(owner_->node);
+        ++owner_->syncs_overlapped;
+        return has_next_ = true;
     }
     bool has_sync_ended() const {
         if constexpr (requires { inner_.has_sync_ended(); }) return inner_.has_sync_ended();
@@ -172,7 +184,10 @@ public:
     }
 
 private:
-    bool is_writing() const { return !is_shared && !owner_->dead && owner_->writes_in_flight != 0; }
+    /// Whether the write of the current sync is in flight. That of the next one may be.
+    bool is_writing() const {
+        return !is_shared && !owner_->dead && (has_next_ ? 1U : 0U) < owner_->writes_in_flight;
+    }
     void fail(std::string const& what) { oracle_->fail_at(owner_->node, what); }
     void fail_entry(log_index i, char const* what) {
         fail("recovery: after a restart, entry " + std::to_string(i.value) + " of its log " + what);
@@ -231,6 +246,8 @@ private:
     witness* oracle_;
     process* owner_;
     bool submits_;
+    bool has_next_ = false;  ///< the next sync was submitted early
+    bool is_early_ = false;  ///< the current one was
 };
 
 }  // namespace quorate::inline v1::sim

@@ -350,6 +350,7 @@ public:
         s.push(std::move(op));
     }
     void on_begin_sync(std::size_t node) { shadows_[node].begin_sync(); }
+    void on_submit_next_sync(std::size_t node) { shadows_[node].submit_next_sync(); }
     void on_synced(std::size_t node) {
         auto const& disk = shadows_[node].durable();
         auto const before = disk.ballot;

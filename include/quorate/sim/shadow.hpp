@@ -110,11 +110,15 @@ public:
     }
     /// Keeps a staged operation until a sync covers it.
     void push(operation op) { pending_.push_back(std::move(op)); }
-    /// A sync begins. It covers the operations that are pending now.
+    /// A sync begins. It covers the operations that are pending now, unless it was submitted early.
+    /// Its batch then carries the same mark as the previous one.
     void begin_sync() {
-        taken_ = pending_.size();
-        taken_over_ = durable_.log.size();
+        taken_ = early_ != 0 ? early_ : pending_.size();
+        taken_over_ = early_ != 0 ? marked_ : durable_.log.size();
+        early_ = 0;
     }
+    /// The next sync is submitted while one is in flight.
+    void submit_next_sync() { early_ = pending_.size() - taken_; }
     /// The sync has succeeded: what it covers is durable.
     void synced() {
         // A batch carries a mark: how far the log was durable when the batch was written. A sync
@@ -140,7 +144,7 @@ public:
         bool const moved = start_.value < found.start.value;
         bool const same_store = !store_ || store_ == found.identity.store;
         pending_.clear();
-        taken_ = 0;
+        taken_ = early_ = 0;
         staged_ = durable_;
         applied_index_ = applied_commands_ = 0;
         start_ = found.start;
@@ -259,6 +263,7 @@ private:
     shadow_state durable_;
     std::deque<operation> pending_;  ///< staged, and not known to be durable
     std::size_t taken_ = 0;          ///< so many of these the running sync covers
+    std::size_t early_ = 0;          ///< so many after those were submitted early
     std::size_t taken_over_ = 0;     ///< entries that were durable as that sync began
     std::size_t marked_ = 0;         ///< the last mark that is durable
     std::size_t applied_index_ = 0;  ///< the machine was given the commands up to here

@@ -80,6 +80,7 @@ struct process {
     sim::disk* disk = nullptr;  ///< of its host, if it runs a node
     event_counter signal{};
     std::uint64_t writes_submitted = 0;  ///< direct writes that its disk has taken
+    std::uint64_t syncs_overlapped = 0;  ///< submitted while the previous one was in flight
     std::uint64_t writes_in_flight = 0;  ///< those of them that have not completed
     /// The CPU time that it takes for each look at its clock, which every batch of work begins
     /// with. Its next events wait for that, so a process can be overloaded.

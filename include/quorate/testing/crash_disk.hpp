@@ -230,6 +230,7 @@ private:
 class crash_files::direct_writer {
 public:
     using files = crash_files;
+    using overlapper = direct_writer;
 
     explicit direct_writer(crash_files const& on) : files_{on} {}
     static std::size_t block_bytes() { return file_body::sector; }
@@ -242,6 +243,7 @@ public:
         is_short_ = static_cast<bool>(files_.write(f, offset, {&blocks, 1}));
         return !is_short_ || files_.disk_->fail_halfway;
     }
+    static bool has_ended() { return true; }
     failure collect(file& f, std::size_t& written) {
         written = is_short_ ? size_ / 2 : size_;
         if (is_short_) return {};

@@ -244,6 +244,81 @@ BOOST_AUTO_TEST_CASE(an_exception_of_a_submitted_sync_is_its_failure) {
     BOOST_TEST(!answer.upto);
 }
 
+namespace {
+
+struct overlapping_store : log_stores::memory {
+    using memory::memory;
+    bool throws = false;
+    static bool confirm_sync() { return true; }
+    bool submit_next_sync(int) const {
+        return throws ? throw std::runtime_error{"no memory"} : true;
+    }
+};
+
+/// A lane whose last sync was slow, with write 2 in its sync and write 3 staged.
+struct overlapping_lane {
+    explicit overlapping_lane(duration sync_takes = milliseconds{1}) {
+        write();
+        BOOST_REQUIRE(lane.begin(false, {}));
+        lane.run();
+        lane.end(instant{sync_takes});
+        write();
+        BOOST_REQUIRE(lane.begin(false, {}));
+        write();
+    }
+    void write() {
+        lane.begin_write({++last});
+        bytes_view const one[1] = {};
+        lane.append(driver::seal_run({{1}, {last}}, entry_kind::command, one));
+    }
+
+    driver::store_lane<overlapping_store> lane{{}};
+    std::uint64_t last = 0;
+};
+
+}  // namespace
+
+// (rule: one-write-stream)
+BOOST_FIXTURE_TEST_CASE(an_early_sync_covers_only_what_was_staged_at_its_start, overlapping_lane) {
+    BOOST_REQUIRE(lane.wants_overlap());
+    lane.submit_next(-1, {});
+    write();
+    BOOST_TEST(!lane.wants_overlap());
+    BOOST_TEST(lane.is_behind(3, 1000));
+    BOOST_TEST(!lane.has_ended_early());
+    BOOST_TEST(lane.end({}).upto.value == 2U);
+    BOOST_REQUIRE(lane.begin(false, {}));
+    BOOST_TEST(lane.has_ended_early());
+    BOOST_TEST(lane.end({}).upto.value == 3U);
+}
+
+// Otherwise the store could not write its mark (rule: damage-is-no-torn-tail).
+BOOST_FIXTURE_TEST_CASE(an_early_sync_ends_before_the_store_closes, overlapping_lane) {
+    lane.submit_next(-1, {});
+    lane.want_close();
+    lane.end({});
+    BOOST_REQUIRE(lane.begin(false, {}));
+    BOOST_TEST(lane.end({}).upto.value == 3U);
+    BOOST_REQUIRE(lane.begin(false, {}));
+    BOOST_TEST((lane.call() == driver::disk_call::close));
+}
+
+// (rule: disk-is-shared)
+BOOST_FIXTURE_TEST_CASE(no_sync_starts_early_before_a_read_or_on_a_fast_disk, overlapping_lane) {
+    lane.want(for_follower);
+    BOOST_TEST(!lane.wants_overlap());
+    BOOST_TEST(!overlapping_lane{std::chrono::microseconds{100}}.lane.wants_overlap());
+}
+
+BOOST_FIXTURE_TEST_CASE(an_exception_of_an_early_sync_fails_the_current_one, overlapping_lane) {
+    lane.store().throws = true;
+    lane.submit_next(-1, {});
+    BOOST_TEST(!lane.wants_overlap());
+    BOOST_TEST(!lane.confirm());
+    lane.run();
+    BOOST_TEST(lane.end({}).bad.text == "the log store threw: no memory");
+}
+
 BOOST_AUTO_TEST_CASE(maintenance_that_fails_is_told) {
     lane_type lane{{}};
     lane.store().bad = {errc::store_io, "broken"};

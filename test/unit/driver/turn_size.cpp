@@ -35,4 +35,19 @@ BOOST_AUTO_TEST_CASE(one_slow_sync_changes_little_and_many_restore_whole_batches
     BOOST_TEST(size.entries(5000) == 1024U);
 }
 
+BOOST_AUTO_TEST_CASE(overlapping_syncs_allow_smaller_groups_unless_the_disk_is_very_slow) {
+    turn_size size;
+    size.on_overlap();
+    size.on_synced(9ms);
+    BOOST_TEST(size.entries(5000) == 1024U);
+    size.on_synced(2400us);
+    BOOST_TEST(size.entries(1024) == 300U);
+    size.on_synced(600us);
+    BOOST_TEST(size.entries(1024) == 256U);
+    size.on_synced(200us);
+    BOOST_TEST(size.entries(1024) == 200U);
+    for (int i = 0; i < 5000; ++i) size.on_synced(2ms);  // without overlap
+    BOOST_TEST(size.entries(5000) == 1024U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

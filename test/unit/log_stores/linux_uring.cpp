@@ -118,8 +118,10 @@ BOOST_AUTO_TEST_CASE(a_queue_keeps_the_lock_until_its_write_is_collected) {
     BOOST_REQUIRE(queue.submit(-1, 0, {}, -1));
     lock = {};
     log_stores::posix_files::file const other{::open(path.c_str(), O_RDONLY | O_CLOEXEC), path};
+    queue.release_lock();
     BOOST_TEST(::flock(other.descriptor(), LOCK_EX | LOCK_NB) != 0);
     queue.collect();
+    queue.release_lock();
     BOOST_TEST(::flock(other.descriptor(), LOCK_EX) == 0);  // it would wait forever otherwise
 }
 
@@ -129,6 +131,24 @@ BOOST_FIXTURE_TEST_CASE(the_lock_of_a_log_outlasts_its_descriptor_during_a_write
     disable(descriptor_of("/log/lock"));  // as the end of the process would
     owned_file const other{::open((path + "/lock").c_str(), O_RDONLY | O_CLOEXEC), {}};
     BOOST_REQUIRE(other.descriptor() >= 0);
+    BOOST_TEST(::flock(other.descriptor(), LOCK_EX | LOCK_NB) != 0);
+}
+
+// Otherwise each restart after a kill would wait for the kernel to free the ring.
+BOOST_FIXTURE_TEST_CASE(the_ring_of_an_idle_log_does_not_hold_the_lock, direct_log) {
+    BOOST_REQUIRE(!wal_test::sync(log));  // the mark
+    disable(descriptor_of("/log/lock"));
+    owned_file lock;
+    auto const bad = log_stores::posix_files{}.lock(path + "/lock", lock);
+    BOOST_TEST(!bad, bad.text);
+}
+
+// (rule: lock-outlasts-writes)
+BOOST_FIXTURE_TEST_CASE(the_ring_holds_the_lock_again_after_a_pause, direct_log) {
+    BOOST_REQUIRE(!wal_test::sync(log));
+    for (; !submit(); log.end_sync()) BOOST_REQUIRE(last < 100U && !log.sync());
+    disable(descriptor_of("/log/lock"));
+    owned_file const other{::open((path + "/lock").c_str(), O_RDONLY | O_CLOEXEC), {}};
     BOOST_TEST(::flock(other.descriptor(), LOCK_EX | LOCK_NB) != 0);
 }
 
@@ -299,6 +319,43 @@ BOOST_AUTO_TEST_CASE(a_real_log_keeps_what_was_written_directly_between_reads_an
         }
     }
     BOOST_TEST(directly > 100);
+    real_log log{options};
+    auto [found, bad] = log.open(wal_test::open_it);
+    BOOST_TEST((testing::facts_of(log, found, bad) == written));
+    BOOST_TEST(!bad, bad.text);
+}
+
+// Large batches also move to a huge page (rule: overlapping-writes-share-no-block).
+BOOST_AUTO_TEST_CASE(a_real_log_keeps_what_overlapping_writes_have_written) {
+    wal_test::temporary_directory const directory;
+    real_log::options const options{.directory = directory.path(), .segment_bytes = 2U << 20U};
+    testing::log_facts written;
+    int overlaps = 0;
+    {
+        real_log log{options};
+        BOOST_REQUIRE(!log.open(wal_test::make_it).second);
+        auto const append = [&] {
+            auto const i = written.last().value + 1;
+            auto const run = testing::make_run(1, i, 1, 17'000 + i * 7919 % 70'000);
+            log.append(run);
+            written.append(run);
+        };
+        for (int i = 1; i <= 200; ++i) {
+            if (!log.staged()) append();
+            log.begin_sync();
+            bool const is_submitted = log.submit_sync(-1);
+            append();
+            if (is_submitted && log.submit_next_sync(-1)) ++overlaps;
+            if (!is_submitted || !log.confirm_sync()) BOOST_REQUIRE(!log.sync());
+            log.end_sync();
+            if (i % 20 != 0) continue;
+            auto const base = testing::make_base({{1}, written.last() - 10});  // frees a file
+            log.compact_to(base);
+            written.compact_to(base);
+        }
+        while (log.staged()) BOOST_REQUIRE(!wal_test::sync(log));
+    }
+    BOOST_TEST(overlaps > 30);
     real_log log{options};
     auto [found, bad] = log.open(wal_test::open_it);
     BOOST_TEST((testing::facts_of(log, found, bad) == written));

@@ -1,0 +1,36 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// Checks what one write takes of three nodes, while no other write is in flight. These are counts
+// and not times, so CI can check them on a busy machine and without optimization. A switch that a
+// thread does not ask for depends on the machine's load, and is not counted.
+#include <chrono>
+#include <cstdio>
+#include "measure.hpp"
+#include "nodes.hpp"
+
+namespace bench_write_budget {
+
+constexpr double calls_max = 38;
+constexpr double waits_max = 10;
+
+inline int run() {
+    using namespace quorate_bench;
+    auto const each =
+        median(processes<quorate::default_policies>(
+                   {.widths = {1, 1, 1, 1, 1}, .per_point = std::chrono::milliseconds{200}}))
+            .each;
+    if (each.direct_syncs < 0.9 * each.syncs) {
+        std::puts("skipped: this system refuses direct writes, or its syncs take over 10 ms");
+        return 77;
+    }
+    std::printf(
+        "One write takes %.1f system calls (budget: %.0f), and a thread waits %.1f times "
+        "(budget: %.0f).\n",
+        each.calls, calls_max, each.waits, waits_max);
+    return each.calls <= calls_max && each.waits <= waits_max ? 0 : 1;
+}
+
+}  // namespace bench_write_budget
+
+int main() { return bench_write_budget::run(); }
