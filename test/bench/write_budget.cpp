@@ -11,8 +11,10 @@
 
 namespace bench_write_budget {
 
-constexpr double calls_max = 38;
-constexpr double waits_max = 10;
+// A write takes up to 37 and 10. On a slow disk, heartbeats add to that. Two more calls for each
+// sync would exceed the budget.
+constexpr double calls_max = 40;
+constexpr double waits_max = 12;
 
 inline int run() {
     using namespace quorate_bench;
