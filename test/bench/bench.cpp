@@ -167,6 +167,8 @@ struct target {
 };
 constexpr std::uint32_t every_width = 0;
 constexpr target targets[] = {
+    {durable, 1, &point::p50, false, 1.05, durable_skeleton},
+    {durable, 1, &point::p50, false, 1, peer},
     {durable, 1, &point::per_second, true, 0.95, durable_skeleton},
     {durable, 1, &point::per_second, true, 1.1, peer},
     {durable, every_width, &point::p99, false, 1.5, durable_skeleton},
