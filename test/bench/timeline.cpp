@@ -43,11 +43,7 @@ public:
         timelines_.push_back(std::exchange(trace::shared->medians, {}));
     }
     point figures() const { return median(points_); }
-    double time_of(std::size_t step) {
-        auto const middle = timelines_.begin() + std::ssize(timelines_) / 2;
-        std::ranges::nth_element(timelines_, middle, {}, [step](auto const& t) { return t[step]; });
-        return (*middle)[step];
-    }
+    double time_of(std::size_t step) const { return trace::median_of(timelines_)[step]; }
 
 private:
     std::vector<point> points_;

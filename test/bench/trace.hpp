@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <cstring>
 #include <string_view>
+#include <utility>
 #include <vector>
 #include "measure.hpp"
 
@@ -33,6 +34,17 @@ enum step : std::uint8_t {
 };
 /// For each step, the microseconds since the write was proposed.
 using timeline = std::array<double, step_count>;
+
+/// The median of each step; zeros if there is no timeline.
+inline timeline median_of(std::vector<timeline> all) {
+    timeline medians{};
+    for (std::size_t s = 0; s < step_count && !all.empty(); ++s) {
+        auto const middle = all.begin() + std::ssize(all) / 2;
+        std::ranges::nth_element(all, middle, {}, [s](auto const& t) { return t[s]; });
+        medians[s] = (*middle)[s];
+    }
+    return medians;
+}
 
 /// The state that the nodes share. Times are ticks of the steady clock; 0 means "not yet".
 struct shared_state {
@@ -112,12 +124,7 @@ public:
     void finish() {
         if (shared == nullptr) return;
         shared->tag = 0;
-        for (std::size_t s = 0; s < step_count && !samples_.empty(); ++s) {
-            auto const middle = samples_.begin() + std::ssize(samples_) / 2;
-            std::ranges::nth_element(samples_, middle, {}, [s](auto const& t) { return t[s]; });
-            shared->medians[s] = (*middle)[s];
-        }
-        samples_.clear();
+        shared->medians = median_of(std::exchange(samples_, {}));
     }
 
 private:

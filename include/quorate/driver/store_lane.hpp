@@ -391,7 +391,7 @@ private:
     Store store_;
     std::uint64_t appended_bytes_ = 0;
     handed staged_;   ///< since the last sync began
-    handed syncing_;  ///< what the sync under way took
+    handed syncing_;  ///< what the sync in flight took
     core::on_demand<early_sync> next_;
     duration last_sync_{};  ///< how long it took
     instant synced_at_{};

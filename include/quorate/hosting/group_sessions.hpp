@@ -205,8 +205,9 @@ private:
     };
 
     void take(peer& p, transports::hello const& h, session_context& c) {
-        transports::hello_reply const reply{transports::judge(self(), group_.value, h),
-                                            {{}, group_.value, {}, self()}};
+        auto const own = self();
+        transports::hello_reply const reply{transports::judge(own, group_.value, h),
+                                            {{}, group_.value, {}, own}};
         if (h.only_asks) return say(p.id, introduction::answer{reply}, c);
         say(p.id, reply, c);
         if (reply.refusal) refuse(p, reply.refusal, c);

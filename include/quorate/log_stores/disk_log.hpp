@@ -361,7 +361,10 @@ bool disk_log<Files>::write_directly(std::span<staged_record const> records, int
     begin_batches(true);
     while (noted_ < records.size()) {
         codecs::match(records[noted_++], [&](auto const& r) { take(r); });
-        if (batch_bytes_max <= builder_.total()) return batch.decline(), false;
+        if (batch_bytes_max <= builder_.total()) {
+            batch.decline();
+            return false;
+        }
     }
     pad_batch(writer_.offset());
     if (!batch.fits(writer_, builder_.total())) return false;
