@@ -50,6 +50,9 @@ class Host:
         self.process.kill()
         with contextlib.suppress(BrokenPipeError), self.process:
             pass
+        # SIGKILL can end a write at a page boundary. The next process must begin a new line.
+        if self.outcomes.exists():
+            os.truncate(self.outcomes, self.outcomes.read_bytes().rfind(b"\n") + 1)
 
     def send(self, *words: object) -> None:
         with contextlib.suppress(BrokenPipeError):  # `answer` reports it
