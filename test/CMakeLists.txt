@@ -160,7 +160,7 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(devices 600 "${here}/devices/run" <kv> <faulty_system>)
 
     quorate_program(write_budget bench/write_budget.cpp LINK quorate::compiled)
-    quorate_check(write_budget 120 <write_budget>)
+    quorate_check(write_budget 120 <write_budget> ALONE)
 
     quorate_program(group_server groups/server.cpp LINK quorate::hosted)  # also for bench/groups.py
     quorate_check(group_faults 1200 "${here}/groups/faults.py" <group_server>)

@@ -42,9 +42,10 @@ endfunction()
 # path of the program kv. Exit code 77 skips the test. The longest time limits start first.
 #   SAYS regex                the test passes by its output, and not by its exit code
 #   ENVIRONMENT name=value...
+#   ALONE                     no other test runs beside it
 #   ASAN                      it also runs with ASan and UBSan
 function(quorate_check name seconds)
-    cmake_parse_arguments(PARSE_ARGV 2 arg "ASAN;TSAN" SAYS ENVIRONMENT)
+    cmake_parse_arguments(PARSE_ARGV 2 arg "ALONE;ASAN;TSAN" SAYS ENVIRONMENT)
     if(marked AND NOT arg_${marked})
         return()
     endif()
@@ -65,6 +66,7 @@ function(quorate_check name seconds)
         BOOST_TEST_REPORT_LEVEL=short BOOST_TEST_LOG_LEVEL=message BOOST_TEST_COLOR_OUTPUT=no)
     add_test(NAME ${name} COMMAND ${command})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${seconds} COST ${seconds}
+        RUN_SERIAL ${arg_ALONE}
         LABELS "${name};${stage}" SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}")
     if(arg_SAYS)
         set_tests_properties(${name} PROPERTIES PASS_REGULAR_EXPRESSION "${arg_SAYS}")

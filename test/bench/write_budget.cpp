@@ -5,7 +5,9 @@
 // and not times, so CI can check them on a busy machine and without optimization. A switch that a
 // thread does not ask for depends on the machine's load, and is not counted.
 #include <chrono>
+#include <cstdint>
 #include <cstdio>
+#include <vector>
 #include "measure.hpp"
 #include "nodes.hpp"
 
@@ -18,14 +20,17 @@ constexpr double waits_max = 12;
 
 inline int run() {
     using namespace quorate_bench;
-    auto const each =
-        median(processes<quorate::default_policies>(
-                   {.widths = {1, 1, 1, 1, 1}, .per_point = std::chrono::milliseconds{200}}))
-            .each;
-    if (each.direct_syncs < 0.9 * each.syncs) {
-        std::puts("skipped: this system refuses direct writes, or its syncs take over 10 ms");
+    auto rounds = processes<quorate::default_policies>(
+        {.widths = std::vector<std::uint32_t>(15, 1), .per_point = std::chrono::milliseconds{200}});
+    auto const typical = median(rounds).each;
+    // After a sync of 10 ms, a node uses the page cache, which has other counts.
+    std::erase_if(rounds, [](point const& p) { return p.each.direct_syncs < 0.9 * p.each.syncs; });
+    if (rounds.empty()) {
+        std::printf("skipped: a write took %.1f syncs, and only %.1f were direct writes\n",
+                    typical.syncs, typical.direct_syncs);
         return 77;
     }
+    auto const each = median(rounds).each;
     std::printf(
         "One write takes %.1f system calls (budget: %.0f), and a thread waits %.1f times "
         "(budget: %.0f).\n",
