@@ -127,7 +127,7 @@ ssize_t recv(int socket, void* bytes, size_t count, int flags) {
     static auto* const call = quorate_bench::real<ssize_t(int, void*, size_t, int)>("recv");
     quorate_bench::count_call();
     auto const size = call(socket, bytes, count, flags);
-    if (size > 0) quorate_bench::trace::after_receive(bytes, static_cast<size_t>(size));
+    if (size > 0) quorate_bench::trace::after_receive(socket, bytes, static_cast<size_t>(size));
     return size;
 }
 ssize_t read(int file, void* bytes, size_t count) {

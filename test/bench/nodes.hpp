@@ -105,12 +105,15 @@ public:
         node_.async_wait(when, [this](error_code ec, auto const&) {
             // A read ends when a quorum has answered the new leader.
             if (!ec)
-                node_.async_read([](sink const&) {},
-                                 boost::asio::bind_executor(handlers_, [this](error_code) {
-                                     auto const lock = lock_if_shared();
-                                     next();
-                                 }));
+                node_.async_read(
+                    [](sink const&) {},
+                    boost::asio::bind_executor(handlers_, [this](error_code) { begin(); }));
         });
+    }
+    /// Begins now. For writes, `Node` needs only `async_propose`.
+    void begin() {
+        auto const lock = lock_if_shared();
+        next();
     }
 
 private:
@@ -141,8 +144,10 @@ private:
         if (trace::shared != nullptr && try_start_traced(c)) return;
         auto handler = boost::asio::bind_executor(
             handlers_, [this, c](error_code ec, auto...) { end(ec, c); });
-        if (what_ == operation::read) node_.async_read([](sink const&) {}, std::move(handler));
-        else node_.async_propose(payload_, std::move(handler));
+        if constexpr (requires { typename Node::quorum; })  // a client cannot send a function
+            if (what_ == operation::read)
+                return node_.async_read([](sink const&) {}, std::move(handler));
+        node_.async_propose(payload_, std::move(handler));
     }
     /// Considers every 61st write, so that writes at all places of a batch are traced.
     bool try_start_traced(client c) {
