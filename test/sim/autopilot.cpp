@@ -120,6 +120,24 @@ BOOST_AUTO_TEST_CASE(servers_that_are_empty_in_turn_make_no_second_cluster) {
     BOOST_TEST(s.counts["voters readmitted"] == 9U);
 }
 
+// No other server has seen the lost configuration, so the second one may have the same position.
+// (rule: one-first-configuration)
+BOOST_AUTO_TEST_CASE(a_founder_that_loses_its_first_configuration_writes_the_current_zones) {
+    piloted::layout l{piloted::quorum{quorate::majority::of(1, 2, 3)}, 3, 3};
+    l.zones = {"", "a", "b", "b"};
+    piloted::piloted_cluster p{1, l};
+    p.start_all();
+    BOOST_REQUIRE(p.run_until(seconds{20}, [&] { return p.entries() != 0; }));
+    for (std::size_t const n : {1U, 3U}) p.c.crash_now(n, quorate::sim::crash::power);
+    p.servers.zones[3] = "c";
+    p.start_all();
+    BOOST_REQUIRE_MESSAGE(p.run_until(seconds{20}, [&] { return p.has_cluster(); }), p.failure());
+    BOOST_TEST(p.entries() == 1U);
+    BOOST_TEST(p.configuration_at(2).current.placement_of(quorate::node_id{3}).zone == "c");
+    p.settle();
+    BOOST_TEST(p.failure() == "");
+}
+
 // Otherwise the listed servers could return empty, and bootstrap beside the running cluster.
 // (rule: one-command-one-cluster)
 BOOST_AUTO_TEST_CASE(unlisted_spares_get_no_quorum) {

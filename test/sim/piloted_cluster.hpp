@@ -320,10 +320,15 @@ private:
         auto const& s = c.oracle().at(e.node).staged();
         if (founded_ && s.cluster && s.cluster != founded_)
             return c.oracle().fail_at(e.node, "O34: makes a second cluster");
-        if (s.configurations.empty()) return;
+        if (s.configurations.empty()) return forget_lost_bootstrap();
         founded_ = s.cluster;
         if (e.what == kind::committed) return on_commit(e.node, e.upto);
         if (!entries_.contains(newest(e.node))) on_new_entry(e.node);
+    }
+    void forget_lost_bootstrap() {
+        for (std::size_t n = 1; n <= c.size(); ++n)
+            if (!c.oracle().at(n).staged().configurations.empty()) return;
+        if (!c.oracle().committed()) entries_.clear();
     }
     void on_commit(std::size_t n, quorate::log_index upto) {
         auto const count = c.oracle().at(n).staged().configurations.size();

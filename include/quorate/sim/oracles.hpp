@@ -477,11 +477,11 @@ private:
         committed_configuration_ = {index, number};
     }
 
-    /// If a crash took the first configuration before any other node had it, another node may write
-    /// a different one. Only the members of a fleet repeat each other's creations.
+    /// If a crash took the first configuration before any other node had it, the next attempt may
+    /// write a different one. Only in a fleet can that attempt be for another cluster.
     void on_bind(cluster_id cluster) {
         auto const is_empty = [](shadow const& s) { return s.staged().log.empty(); };
-        if (fleet_ && cluster != cluster_ && !committed() &&
+        if ((fleet_ || cluster == cluster_) && !committed() &&
             std::ranges::all_of(shadows_, is_empty))
             entries_.clear();
         cluster_ = cluster;
