@@ -23,6 +23,8 @@ class turn_size {
 public:
     static constexpr std::uint32_t entries_min = 128;
     static constexpr std::uint32_t entries_max = 1024;
+    /// The first syncs after a start can be slow on any disk.
+    static constexpr unsigned samples_min = 8;
 
     /// A sync of entries took this long. Most syncs take longer than the disk's fixed cost, so the
     /// estimate falls at once and rises slowly.
@@ -31,9 +33,10 @@ public:
         sync_ = std::clamp<duration>(std::min(took, sync_ + sync_ / 32), microseconds{entries_min},
                                      sync_max);
         if (overlaps_for_ != 0) --overlaps_for_;
+        if (samples_ < samples_min) ++samples_;
     }
-    /// The estimate of the disk's fixed cost.
-    duration shortest_sync() const { return sync_; }
+    /// The estimate of the disk's fixed cost; zero until `samples_min` syncs were measured.
+    duration shortest_sync() const { return samples_ < samples_min ? duration{} : sync_; }
     /// The store has had two syncs in flight. Groups then rarely wait for each other's syncs, and
     /// can be smaller, unless the disk is so slow that the CPU time hardly counts.
     void on_overlap() { overlaps_for_ = overlap_syncs; }
@@ -51,6 +54,7 @@ private:
 
     duration sync_ = sync_max;
     unsigned overlaps_for_ = 0;  ///< for so many more syncs
+    unsigned samples_ = 0;       ///< syncs measured, up to `samples_min`
 };
 
 }  // namespace quorate::inline v1::driver

@@ -255,13 +255,16 @@ struct overlapping_store : log_stores::memory {
     }
 };
 
-/// A lane whose last sync was slow, with write 2 in its sync and write 3 staged.
+/// A lane whose last syncs were slow, with write `last - 1` in its sync and `last` staged.
 struct overlapping_lane {
-    explicit overlapping_lane(duration sync_takes = milliseconds{1}) {
-        write();
-        BOOST_REQUIRE(lane.begin(false, {}));
-        lane.run();
-        lane.end(instant{sync_takes});
+    explicit overlapping_lane(duration sync_takes = milliseconds{1},
+                              unsigned syncs = driver::turn_size::samples_min) {
+        while (last < syncs) {
+            write();
+            BOOST_REQUIRE(lane.begin(false, {}));
+            lane.run();
+            lane.end(instant{sync_takes});
+        }
         write();
         BOOST_REQUIRE(lane.begin(false, {}));
         write();
@@ -286,10 +289,10 @@ BOOST_FIXTURE_TEST_CASE(an_early_sync_covers_only_what_was_staged_at_its_start, 
     BOOST_TEST(!lane.wants_overlap());
     BOOST_TEST(lane.is_behind(3, 1000));
     BOOST_TEST(!lane.has_ended_early());
-    BOOST_TEST(lane.end({}).upto.value == 2U);
+    BOOST_TEST(lane.end({}).upto.value == last - 2);
     BOOST_REQUIRE(lane.begin(false, {}));
     BOOST_TEST(lane.has_ended_early());
-    BOOST_TEST(lane.end({}).upto.value == 3U);
+    BOOST_TEST(lane.end({}).upto.value == last - 1);
 }
 
 // Otherwise the store could not write its mark (rule: damage-is-no-torn-tail).
@@ -298,7 +301,7 @@ BOOST_FIXTURE_TEST_CASE(an_early_sync_ends_before_the_store_closes, overlapping_
     lane.want_close();
     lane.end({});
     BOOST_REQUIRE(lane.begin(false, {}));
-    BOOST_TEST(lane.end({}).upto.value == 3U);
+    BOOST_TEST(lane.end({}).upto.value == last);
     BOOST_REQUIRE(lane.begin(false, {}));
     BOOST_TEST((lane.call() == driver::disk_call::close));
 }
@@ -308,6 +311,11 @@ BOOST_FIXTURE_TEST_CASE(no_sync_starts_early_before_a_read_or_on_a_fast_disk, ov
     lane.want(for_follower);
     BOOST_TEST(!lane.wants_overlap());
     BOOST_TEST(!overlapping_lane{std::chrono::microseconds{100}}.lane.wants_overlap());
+}
+
+BOOST_AUTO_TEST_CASE(no_sync_starts_early_before_the_disk_is_measured) {
+    for (unsigned const syncs : {0U, 1U})
+        BOOST_TEST(!overlapping_lane(milliseconds{1}, syncs).lane.wants_overlap());
 }
 
 BOOST_FIXTURE_TEST_CASE(an_exception_of_an_early_sync_fails_the_current_one, overlapping_lane) {
