@@ -166,7 +166,7 @@ BOOST_AUTO_TEST_CASE(a_node_restarts_after_a_crash_with_a_write_in_flight) {
 BOOST_AUTO_TEST_CASE(large_writes_overlap_on_a_slow_disk_and_survive_a_crash) {
     std::uint64_t overlapped = 0;
     int crashes_with_two = 0;
-    for (std::uint64_t seed = 1; seed <= test::stories(20); ++seed) {
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         BOOST_TEST_INFO_SCOPE("seed " << seed);
         auto o = direct_options(1);
         o.segment_bytes = 2U << 20U;
