@@ -38,6 +38,9 @@ struct image_of {
     quorate::log_id last_id() const { return id_at(last()); }
     /// Term 0 before the log and behind it.
     quorate::log_id id_at(quorate::log_index i) const { return laws::id_at(log, i); }
+    /// Whether the log begins after a snapshot, but the node's arrival is not recorded. A voter has
+    /// then not acknowledged that snapshot, and may not campaign (rule: arrived-before-campaign).
+    bool is_half_installed() const { return base.at.index && !joined; }
 };
 
 /// A write with the entries that belong to it.

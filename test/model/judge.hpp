@@ -117,7 +117,8 @@ public:
         std::vector<laws::voter_log> voters;
         for (auto const* n : all)
             if (c.is_voter(n->self) && n->durable.joined != quorate::in_repair)
-                voters.push_back({n->self, n->durable.last_id()});
+                voters.push_back({n->self, n->durable.is_half_installed() ? quorate::log_id{}
+                                                                          : n->durable.last_id()});
         hold(*leader, laws::protection_is_true(voters, rule{c}));
     }
 

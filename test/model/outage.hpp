@@ -53,7 +53,7 @@ bool is_witness_ahead(outage const& o, Nodes const& all) {
         if (o.is_down(n->self.id) || !newest) continue;
         if (quorate::is_witness(n->self.store))
             of_witnesses = std::max(of_witnesses, disk.last_id());
-        else if (newest->configuration->is_voter(n->self))
+        else if (newest->configuration->is_voter(n->self) && !disk.is_half_installed())
             of_data_voters = std::max(of_data_voters, disk.last_id());
     }
     return of_data_voters < of_witnesses;
