@@ -16,8 +16,8 @@ if(WIN32)  # these use calls of POSIX
     list(APPEND elsewhere unit/log_stores/posix_*.cpp unit/log_stores/holes*.cpp
         unit/backups/stream*.cpp unit/transports/tls_*.cpp unit/observers/metrics*.cpp
         unit/example_quoratectl/*.cpp
-        unit/testing/state_machine_suite*.cpp unit/testing/codec_suite*.cpp crash/allocations.cpp
-        node/allocations.cpp)
+        unit/testing/state_machine_suite*.cpp unit/testing/codec_suite*.cpp library/crash/allocations.cpp
+        library/node/allocations.cpp)
     list(APPEND elsewhere unit/service/process/service_manager.cpp
         unit/service/process/log_line.cpp)
     list(APPEND elsewhere unit/service/page/style.cpp)  # it would need the DLL of OpenSSL
@@ -38,8 +38,8 @@ quorate_unit(network unit/example_kv unit/example_quoratectl unit/json.cpp unit/
 quorate_unit(quorums unit/analysis unit/bench unit/example_witness unit/quorums)
 quorate_unit(kits unit/testing)
 quorate_unit(autopilots unit/cataloging unit/piloting)
-quorate_unit(node_engines node/instantiation.cpp node/leases.cpp node/quorum_systems.cpp
-    node/released.cpp node/rolling.cpp node/slow_snapshots.cpp)
+quorate_unit(node_engines library/node/instantiation.cpp library/node/leases.cpp library/node/quorum_systems.cpp
+    library/node/released.cpp library/node/rolling.cpp library/node/slow_snapshots.cpp)
 if(QUORATE_TESTS_BY_FOLDER)  # the simulated engines share most of their code
     list(APPEND elsewhere sim/engines.cpp)
     target_sources(quorate_sim PRIVATE sim/engines.cpp)
@@ -51,34 +51,34 @@ endif()
 # The largest suites come first, so that no large unit is left alone on one CPU at the end. ASan
 # gets whole nodes and the code that reads foreign bytes, and TSan gets the code that has threads.
 quorate_stage(quick)
-quorate_suite(node_tests 600 node EXCEPT ${elsewhere} LINK quorate::service
-    ASAN node
-    TSAN node/admin_server.cpp node/instantiation.cpp node/late_signal.cpp node/real.cpp
-         node/server.cpp node/threaded.cpp node/tokens.cpp node/autopilot_threads.cpp)
-quorate_suite(unit 600 unit contract EXCEPT ${elsewhere} LINK ${tls} ${json}
+quorate_suite(node_tests 600 library/node EXCEPT ${elsewhere} LINK quorate::service
+    ASAN library/node
+    TSAN library/node/admin_server.cpp library/node/instantiation.cpp library/node/late_signal.cpp library/node/real.cpp
+         library/node/server.cpp library/node/threaded.cpp library/node/tokens.cpp library/node/autopilot_threads.cpp)
+quorate_suite(unit 600 unit library/contract EXCEPT ${elsewhere} LINK ${tls} ${json}
     ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/hosting unit/json.cpp
          unit/log_stores unit/service unit/snapshot_stores unit/transports
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
          unit/transports/in_process.cpp)
 quorate_check(error_texts 60 <unit> --run_test=driver_waiters_told_error/the_sentences_are_bounded*)
-quorate_suite(net 300 net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
-    ASAN net support/preloaded.cpp TSAN net support/preloaded.cpp)
+quorate_suite(net 300 library/net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
+    ASAN library/net support/preloaded.cpp TSAN library/net support/preloaded.cpp)
 if(WIN32)
     quorate_suite(windows 300 platforms/windows_*.cpp LINK quorate::service)
 else()  # a shell script makes the certificates
     if(QUORATE_SANITIZE)
-        set(replaces_new host/memory.cpp)
+        set(replaces_new library/host/memory.cpp)
     endif()
-    set(threaded host/errors.cpp host/groups.cpp host/backups.cpp host/admin_server.cpp
-        host/server.cpp host/catalog.cpp)
-    quorate_suite(hosts 600 host EXCEPT ${replaces_new}
+    set(threaded library/host/errors.cpp library/host/groups.cpp library/host/backups.cpp library/host/admin_server.cpp
+        library/host/server.cpp library/host/catalog.cpp)
+    quorate_suite(hosts 600 library/host EXCEPT ${replaces_new}
         LINK quorate::catalog quorate::service ${tls}
-        ASAN ${threaded} host/lost_groups.cpp TSAN ${threaded})
+        ASAN ${threaded} library/host/lost_groups.cpp TSAN ${threaded})
 endif()
-quorate_program(scripts scripts/runner.cpp)
+quorate_program(scripts protocol/scripts/runner.cpp)
 target_compile_options(scripts PRIVATE "$<$<NOT:$<BOOL:${QUORATE_PRECOMPILE}>>:-O0;-UNDEBUG>")
-quorate_check(scripts 120 <scripts> "${here}/scripts")
-quorate_check(stock_http 900 "${here}/stock/run" <stock> <quoratectl> ASAN)
+quorate_check(scripts 120 <scripts> "${here}/protocol/scripts")
+quorate_check(stock_http 900 "${here}/servers/stock/run" <stock> <quoratectl> ASAN)
 quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
 
 # --- test/run --rest: the same build, with optimized servers --------------------------------------
@@ -95,22 +95,22 @@ if(NOT QUORATE_SANITIZE)
 endif()
 add_library(preloaded MODULE support/preloaded.cpp)  # gives servers a faulty disk and name server
 target_link_libraries(preloaded PRIVATE quorate::quorate ${CMAKE_DL_LIBS})
-quorate_suite(process 2000 process LINK ${tls} FILTER !${clusters},${limits},${restarts}
-    STARTS kv kv_client kv_ctl kv_rocksdb quoratectl stock ${with_tls} preloaded ASAN process)
+quorate_suite(process 2000 servers/kv LINK ${tls} FILTER !${clusters},${limits},${restarts}
+    STARTS kv kv_client kv_ctl kv_rocksdb quoratectl stock ${with_tls} preloaded ASAN servers/kv)
 quorate_check(process_clusters 2000 <process> --run_test=${clusters})
 quorate_check(process_limits 1200 <process> --run_test=${limits})
 quorate_check(process_restarts 1200 <process> --run_test=${restarts})
 
 if(QUORATE_SANITIZE MATCHES "thread")  # this file needs no server
-    quorate_suite(client 300 client TSAN client/handlers.cpp)
+    quorate_suite(client 300 servers/client TSAN servers/client/handlers.cpp)
 elseif(NOT WIN32)
-    quorate_program(order_server order_server LINK quorate::serve)
-    quorate_suite(client 1200 client LINK quorate::client quorate::compiled quorate::service ${tls}
+    quorate_program(order_server servers/order_server LINK quorate::serve)
+    quorate_suite(client 1200 servers/client LINK quorate::client quorate::compiled quorate::service ${tls}
         STARTS kv order_server stock stock_client)
 endif()
 if(QUORATE_ROCKSDB)
-    quorate_suite(rocksdb 300 rocksdb unit/log_stores/rocksdb.cpp LINK quorate_rocksdb
-        ASAN rocksdb unit/log_stores/rocksdb.cpp)
+    quorate_suite(rocksdb 300 library/rocksdb unit/log_stores/rocksdb.cpp LINK quorate_rocksdb
+        ASAN library/rocksdb unit/log_stores/rocksdb.cpp)
 endif()
 
 if(NOT WIN32 AND NOT QUORATE_SANITIZE)
@@ -120,22 +120,22 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
         --run_test=!process_client_limits/one_client_too_many*,clients_that_only_hold*,*was_idle*
         --run_test=!process_client_limits/a_pipeline_of_reports* ENVIRONMENT QUORATE_CLIENT_TLS=1)
 
-    quorate_program(serve_sample serve/sample.cpp WITHOUT_BASE LINK quorate::serve_tls)
-    quorate_check(serve 300 "${here}/serve/run" <serve_sample> <quoratectl> <stock>)
-    quorate_check(outbox 300 "${here}/serve/outbox.py" <outbox>)
-    quorate_check(autopilot_operation 300 "${here}/autopilot/operate.py" <stock> <quoratectl>)
-    quorate_check(proxies 300 "${here}/serve/proxies.py" <stock>)
+    quorate_program(serve_sample servers/serve/sample.cpp WITHOUT_BASE LINK quorate::serve_tls)
+    quorate_check(serve 300 "${here}/servers/serve/run" <serve_sample> <quoratectl> <stock>)
+    quorate_check(outbox 300 "${here}/servers/serve/outbox.py" <outbox>)
+    quorate_check(autopilot_operation 300 "${here}/servers/autopilot/operate.py" <stock> <quoratectl>)
+    quorate_check(proxies 300 "${here}/servers/serve/proxies.py" <stock>)
     foreach(name stock kv shard_server)
-        quorate_check(stop_${name} 300 "${here}/serve/stop.py" <${name}> <quoratectl>)
+        quorate_check(stop_${name} 300 "${here}/servers/serve/stop.py" <${name}> <quoratectl>)
     endforeach()
-    quorate_program(upgrade_client upgrade/client.cpp LINK quorate::client)
-    quorate_check(upgrade_stock 600 "${here}/upgrade/upgrade.py"
+    quorate_program(upgrade_client servers/upgrade/client.cpp LINK quorate::client)
+    quorate_check(upgrade_stock 600 "${here}/servers/upgrade/upgrade.py"
         <stock> <stock2> <quoratectl> <upgrade_client> <stock_client>)
-    quorate_check(upgrade_page 300 "${here}/upgrade/page.py"
+    quorate_check(upgrade_page 300 "${here}/servers/upgrade/page.py"
         <stock> <stock2> <stock_client> <quoratectl>)
     if(TARGET sqlite)
-        quorate_program(sqlite_next upgrade/sqlite_next.cpp LINK quorate::serve SQLite::SQLite3)
-        quorate_check(upgrade_sqlite 600 "${here}/upgrade/upgrade.py"
+        quorate_program(sqlite_next servers/upgrade/sqlite_next.cpp LINK quorate::serve SQLite::SQLite3)
+        quorate_check(upgrade_sqlite 600 "${here}/servers/upgrade/upgrade.py"
             <sqlite> <sqlite_next> <quoratectl> <upgrade_client>)
     endif()
     foreach(page 2dab5b9/membership_howto 7067f30f/backup_howto 7067f30f/monitoring
@@ -150,56 +150,56 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
         <stock> <shard_server> <quoratectl>)
 
     # Two units include quorate.hpp, so a definition that is not inline does not link.
-    quorate_program(link link WITHOUT_BASE LINK $<LINK_ONLY:quorate::compiled>)
+    quorate_program(link compile/link WITHOUT_BASE LINK $<LINK_ONLY:quorate::compiled>)
     quorate_check(link 30 <link>)
 endif()
 
 if(LINUX AND NOT QUORATE_SANITIZE)
-    add_library(faulty_system MODULE devices/faulty_system.cpp)
+    add_library(faulty_system MODULE servers/devices/faulty_system.cpp)
     target_link_libraries(faulty_system PRIVATE quorate::quorate ${CMAKE_DL_LIBS})
-    quorate_check(devices 600 "${here}/devices/run" <kv> <faulty_system>)
+    quorate_check(devices 600 "${here}/servers/devices/run" <kv> <faulty_system>)
 
     quorate_program(write_budget bench/write_budget.cpp LINK quorate::compiled)
     quorate_check(write_budget 120 <write_budget> ALONE)
 
-    quorate_program(group_server groups/server.cpp LINK quorate::hosted)  # also for bench/groups.py
-    quorate_check(group_faults 1200 "${here}/groups/faults.py" <group_server>)
-    quorate_check(group_operation 1200 "${here}/groups/operation.py" <shard_server> <quoratectl>)
-    quorate_check(group_recovery 600 "${here}/groups/recovery.py" <shard_server> <quoratectl>)
-    quorate_check(group_repair 900 "${here}/groups/repair.py" <shard_server> <quoratectl>)
-    quorate_check(group_leaders 600 "${here}/groups/leaders.py" <shard_server> <quoratectl>)
-    quorate_program(group_client groups/client.cpp LINK quorate::client)
-    quorate_check(group_catalog 900 "${here}/groups/catalog.py"
+    quorate_program(group_server servers/groups/server.cpp LINK quorate::hosted)  # also for bench/groups.py
+    quorate_check(group_faults 1200 "${here}/servers/groups/faults.py" <group_server>)
+    quorate_check(group_operation 1200 "${here}/servers/groups/operation.py" <shard_server> <quoratectl>)
+    quorate_check(group_recovery 600 "${here}/servers/groups/recovery.py" <shard_server> <quoratectl>)
+    quorate_check(group_repair 900 "${here}/servers/groups/repair.py" <shard_server> <quoratectl>)
+    quorate_check(group_leaders 600 "${here}/servers/groups/leaders.py" <shard_server> <quoratectl>)
+    quorate_program(group_client servers/groups/client.cpp LINK quorate::client)
+    quorate_check(group_catalog 900 "${here}/servers/groups/catalog.py"
         <shard_server> <quoratectl> <group_client>)
-    quorate_check(serve_groups 600 "${here}/groups/served.py" <shard_server> <quoratectl> <inspect>)
-    quorate_check(large_store 900 "${here}/groups/large_store.py"
+    quorate_check(serve_groups 600 "${here}/servers/groups/served.py" <shard_server> <quoratectl> <inspect>)
+    quorate_check(large_store 900 "${here}/servers/groups/large_store.py"
         <large_store> <large_store_client> <quoratectl>)
-    quorate_check(group_small_states 600 "${here}/groups/small_states.py" <group_server>)
+    quorate_check(group_small_states 600 "${here}/servers/groups/small_states.py" <group_server>)
 
-    quorate_check(locks 600 "${here}/locks/run" <locks> <locks_elect> <preloaded>)
-    quorate_check(witness 600 "${here}/witness/run"
+    quorate_check(locks 600 "${here}/servers/locks/run" <locks> <locks_elect> <preloaded>)
+    quorate_check(witness 600 "${here}/servers/witness/run"
         <quorate_witness> <stock> <stock_client> <quoratectl> <kv>)
     foreach(kind kubernetes compose)
-        quorate_check(deployment_${kind} 600 "${here}/deployment/run" ${kind} <stock> <quoratectl>)
+        quorate_check(deployment_${kind} 600 "${here}/servers/deployment/run" ${kind} <stock> <quoratectl>)
     endforeach()
-    quorate_check(autopilot 600 "${here}/autopilot/run" <stock> <kv> <quorate_witness> <quoratectl>)
+    quorate_check(autopilot 600 "${here}/servers/autopilot/run" <stock> <kv> <quorate_witness> <quoratectl>)
 
     quorate_program(apple_calls platforms/apple_calls.cpp WITHOUT_BASE)
     quorate_check(apple_calls 30 <apple_calls>)
 endif()
 
 # The examples, and what the manual shows of them.
-quorate_check(stock_http_optimized 900 "${here}/stock/run" <stock> <quoratectl>)
-quorate_check(check_history 60 "${here}/check_history/run" <check_history>)
-quorate_check(inspect 60 "${here}/inspect/run" <inspect>)
-quorate_check(live_counter 300 "${here}/live_counter/run" <live_counter> <quoratectl>)
-quorate_check(quoratectl 120 "${here}/quoratectl/run" <quoratectl> <live_counter> <inspect>)
-quorate_check(quorum_lab 60 "${here}/quorum_lab/run" <quorum_lab>)
-quorate_check(sqlite 600 "${here}/sqlite/run" <sqlite>)
+quorate_check(stock_http_optimized 900 "${here}/servers/stock/run" <stock> <quoratectl>)
+quorate_check(check_history 60 "${here}/cli/check_history/run" <check_history>)
+quorate_check(inspect 60 "${here}/cli/inspect/run" <inspect>)
+quorate_check(live_counter 300 "${here}/servers/live_counter/run" <live_counter> <quoratectl>)
+quorate_check(quoratectl 120 "${here}/cli/quoratectl/run" <quoratectl> <live_counter> <inspect>)
+quorate_check(quorum_lab 60 "${here}/cli/quorum_lab/run" <quorum_lab>)
+quorate_check(sqlite 600 "${here}/servers/sqlite/run" <sqlite>)
 if(TARGET sqlite)
-    quorate_suite(sqlite_machine 300 sqlite LINK SQLite::SQLite3)
+    quorate_suite(sqlite_machine 300 servers/sqlite LINK SQLite::SQLite3)
 endif()
-quorate_check(tls_cluster 90 "${here}/tls_cluster/run" <tls_cluster>)
+quorate_check(tls_cluster 90 "${here}/servers/tls_cluster/run" <tls_cluster>)
 quorate_check(backup 60 <backup> SAYS "after a mistaken write: -995\nrestored: 5")
 quorate_check(billing 60 <billing> SAYS "200 orders and 200 bills, no duplicates")
 quorate_check(grow 60 <grow> SAYS "node 3 is a voter, lags by [0-9]+\nadded 7: [^\n]*, now 12")
@@ -228,8 +228,8 @@ released(own_quorum "now 5")
 # --- test/run --rest: searches, compiled by g++ with optimization ---------------------------------
 quorate_stage(optimized)
 quorate_suite(simulation 1800 sim EXCEPT ${elsewhere} ${simulating} LINK quorate_sim)
-quorate_suite(crash 600 crash EXCEPT ${elsewhere} OPTIMIZED)
-quorate_suite(cores 300 cores OPTIMIZED)
+quorate_suite(crash 600 library/crash EXCEPT ${elsewhere} OPTIMIZED)
+quorate_suite(cores 300 protocol/cores OPTIMIZED)
 quorate_check(conformance 120 <conformance> SAYS "state machine: problems found
  +load: a loaded machine must behave like one that applied every command\nclock: no problems")
 if(QUORATE_SANITIZE)  # a seed takes ten times as long
@@ -237,7 +237,7 @@ if(QUORATE_SANITIZE)  # a seed takes ten times as long
     quorate_check(own_machine 900 <own_machine> 1 ASAN)
     quorate_check(simulate_fleet 900 <simulate> --fleet --run 1)
 else()
-    quorate_suite(exhaustive 1500 exhaustive OPTIMIZED STARTS scripts)
+    quorate_suite(exhaustive 1500 protocol/exhaustive OPTIMIZED STARTS scripts)
     quorate_check(traces 500 "${here}/tools/traces.sh" <simulate>)
     quorate_check(own_machine 500 <own_machine>)
     quorate_check(simulate 500 <simulate> --seeds 300)
@@ -248,30 +248,30 @@ endif()
 if(LINUX AND NOT QUORATE_SANITIZE)
     get_target_property(boost Boost::headers INTERFACE_INCLUDE_DIRECTORIES)
     list(REMOVE_ITEM boost ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES})
-    quorate_check(embedding 1400 "${here}/embedding/run" "${CMAKE_CXX_COMPILER}"
+    quorate_check(embedding 1400 "${here}/compile/embedding/run" "${CMAKE_CXX_COMPILER}"
         ENVIRONMENT "CPLUS_INCLUDE_PATH=${boost}")
 endif()
 
 # --- programs that scripts and long parts build ---------------------------------------------------
 quorate_program(fuzz_record fuzz/record.cpp EXCLUDE_FROM_ALL LINK quorate::service)
-quorate_program(json_samples json_schema EXCLUDE_FROM_ALL LINK quorate::service)
+quorate_program(json_samples servers/json_schema EXCLUDE_FROM_ALL LINK quorate::service)
 quorate_program(kill_leader platforms/kill_leader.cpp EXCLUDE_FROM_ALL LINK quorate::compiled)
 target_compile_definitions(kill_leader PRIVATE BOOST_PROCESS_USE_STD_FS)
-quorate_program(leased_server witness/leased_server.cpp EXCLUDE_FROM_ALL LINK quorate::service)
-quorate_program(locks_guard locks/guard.cpp EXCLUDE_FROM_ALL LINK quorate::client)
-quorate_program(newer_shard_server groups/newer_server.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
+quorate_program(leased_server servers/witness/leased_server.cpp EXCLUDE_FROM_ALL LINK quorate::service)
+quorate_program(locks_guard servers/locks/guard.cpp EXCLUDE_FROM_ALL LINK quorate::client)
+quorate_program(newer_shard_server servers/groups/newer_server.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
     LINK quorate::serve_groups)
-quorate_program(serve_groups_sample groups/sample.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
+quorate_program(serve_groups_sample servers/groups/sample.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
     LINK quorate::serve_groups_tls)
-quorate_program(separate_host_server groups/separate_server.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
+quorate_program(separate_host_server servers/groups/separate_server.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
     LINK quorate::hosted quorate::service)
-quorate_program(openapi_server openapi EXCLUDE_FROM_ALL LINK quorate::serve)
+quorate_program(openapi_server servers/openapi EXCLUDE_FROM_ALL LINK quorate::serve)
 quorate_program(spec_cores spec/cores.cpp EXCLUDE_FROM_ALL)
 quorate_program(spec_nodes spec/nodes.cpp EXCLUDE_FROM_ALL ${simulating} LINK quorate_sim)
 if(NOT QUORATE_TESTS_BY_FOLDER)
     target_sources(spec_nodes PRIVATE sim/engines.cpp)
 endif()
-quorate_program(serve_weighted serve/sample.cpp EXCLUDE_FROM_ALL LINK quorate::service)
+quorate_program(serve_weighted servers/serve/sample.cpp EXCLUDE_FROM_ALL LINK quorate::service)
 target_compile_definitions(serve_weighted PRIVATE OWN_POLICIES)
 
 foreach(name codec core frame handshake host_log recovery resp stream)

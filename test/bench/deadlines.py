@@ -16,7 +16,7 @@ import time
 from collections.abc import Iterator, Sequence
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "groups"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "servers/groups"))
 import lock_services  # noqa: E402
 from groups import REST_PERIOD, Parts, cpu_seconds  # noqa: E402
 from hosts import (  # noqa: E402

@@ -19,7 +19,7 @@ import time
 from collections.abc import Callable, Iterator, Sequence
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "groups"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "servers/groups"))
 from hosts import (  # noqa: E402
     Failure, Host, ask_all, each, start_all, three_hosts, total, wait_for_rest, wait_until)
 

@@ -19,7 +19,7 @@ import tempfile
 import time
 import urllib.request
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "stock"))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "servers/stock"))
 from servers import Server, receive, until  # noqa: E402
 
 WRITES = 30  # in a round

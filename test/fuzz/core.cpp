@@ -16,8 +16,8 @@
 #include <fuzz/lone_core_laws.hpp>
 #include <fuzz/require.hpp>
 #include <fuzz/small_message.hpp>
-#include <laws/changes.hpp>
-#include <laws/cores.hpp>
+#include <protocol/laws/changes.hpp>
+#include <protocol/laws/cores.hpp>
 #include <map>
 #include <optional>
 #include <quorate/core/raft.hpp>

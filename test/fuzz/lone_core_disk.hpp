@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <fuzz/require.hpp>
-#include <model/disk.hpp>
+#include <protocol/model/disk.hpp>
 #include <quorate/core/effects.hpp>
 #include <quorate/types.hpp>
 #include <variant>

@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <fuzz/lone_core_disk.hpp>
 #include <fuzz/require.hpp>
-#include <laws/commits.hpp>
-#include <laws/cores.hpp>
+#include <protocol/laws/commits.hpp>
+#include <protocol/laws/cores.hpp>
 #include <map>
 #include <optional>
 #include <quorate/core/electors.hpp>

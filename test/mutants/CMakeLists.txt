@@ -29,7 +29,7 @@ function(with_bugs name)
     target_compile_definitions(${name} PRIVATE "QUORATE_TEST_DIR=\"${tests}\"")
 endfunction()
 
-with_bugs(scripts "${tests}/scripts/runner.cpp")
+with_bugs(scripts "${tests}/protocol/scripts/runner.cpp")
 
 # The specification must refuse a bug before an assertion of the core ends the run.
 with_bugs(spec_cores "${tests}/spec/cores.cpp")
@@ -52,18 +52,18 @@ endfunction()
 # that instantiates no further engine.
 set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.cpp
     sim/steady_load.cpp sim/store.cpp sim/uncommitted_admission.cpp sim/catalog.cpp)
-set(nodes node/changed_types.cpp node/comparing.cpp node/instantiation.cpp node/leader_wait.cpp
-    node/levels.cpp node/machine_settings.cpp node/offices.cpp node/reading.cpp node/releases.cpp
-    node/time.cpp node/time_firing.cpp node/time_limits.cpp node/time_states.cpp
-    node/time_upgrade.cpp node/watching.cpp)
-set(sockets net/dead_ways.cpp net/http_port.cpp net/names.cpp net/tcp.cpp
+set(nodes library/node/changed_types.cpp library/node/comparing.cpp library/node/instantiation.cpp library/node/leader_wait.cpp
+    library/node/levels.cpp library/node/machine_settings.cpp library/node/offices.cpp library/node/reading.cpp library/node/releases.cpp
+    library/node/time.cpp library/node/time_firing.cpp library/node/time_limits.cpp library/node/time_states.cpp
+    library/node/time_upgrade.cpp library/node/watching.cpp)
+set(sockets library/net/dead_ways.cpp library/net/http_port.cpp library/net/names.cpp library/net/tcp.cpp
     unit/service/admin/answer_json.cpp unit/service/admin/routes.cpp
     unit/service/http/conversation.cpp unit/service/http/eviction.cpp unit/service/port/access.cpp
     unit/service/port/exposure.cpp unit/service/text/escape.cpp unit/service/machine/routes.cpp
     unit/service/machine/table_of.cpp unit/service/machine/watch_desk.cpp
     unit/service/machine/watch_schedule.cpp unit/service/process/serve_flags.cpp
     unit/service/stream/conversation.cpp unit/json.cpp)
-set(parts crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raft.cpp
+set(parts library/crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raft.cpp
     unit/core/rest.cpp unit/core/witness.cpp unit/driver/apply_lag.cpp
     unit/driver/bootstrapping.cpp unit/driver/dial_list.cpp unit/driver/store_lane.cpp
     unit/driver/snapshots/snapshot_receiver.cpp unit/driver/snapshots/snapshot_schedule.cpp
@@ -97,6 +97,6 @@ target_link_libraries(noticing PRIVATE ${CMAKE_DL_LIBS})
 
 # What finds bugs by itself, and tests that it does.
 set(random_nodes sim/random.cpp mutants/simulator.cpp)
-set(random_cores cores/random.cpp mutants/small_scopes.cpp mutants/search.cpp mutants/crash_kit.cpp)
+set(random_cores protocol/cores/random.cpp mutants/small_scopes.cpp mutants/search.cpp mutants/crash_kit.cpp)
 with_bugs_by_group(searching random_nodes random_cores)
 target_compile_options(searching PRIVATE -O1)

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <crash/make_wal.hpp>
+#include <library/crash/make_wal.hpp>
 #include <mutants/switch.hpp>
 #include <quorate/testing/log_store_crash_suite.hpp>
 #include <string>

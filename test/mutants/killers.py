@@ -7,10 +7,10 @@ from collections.abc import Iterable
 
 HERE = pathlib.Path(__file__).resolve().parent
 MATRIX = HERE / "matrix.txt"
-SCRIPTS = HERE.parent / "scripts"
+SCRIPTS = HERE.parent / "protocol/scripts"
 HEAD = """\
 # Written by test/mutants/run; do not edit it. For each mutant of table.txt, it names one script of
-# test/scripts or one test case that passes without the mutant and fails with it.
+# test/protocol/scripts or one test case that passes without the mutant and fails with it.
 | Mutant | Bug | Script | Test case | What fails |
 |---|---|---|---|---|
 """

@@ -6,7 +6,7 @@
 #include <boost/test/unit_test.hpp>
 #include <iostream>
 #include <mutants/switch.hpp>
-#include <search/scopes.hpp>
+#include <protocol/search/scopes.hpp>
 #include <string>
 
 using namespace quorate;

@@ -8,7 +8,7 @@
 //     kill_leader [times [emulator...]]
 //
 // An emulator of another processor cannot start programs for it, so here are the words that do.
-// For one system that its tests run on; test/process does more, with servers that need POSIX.
+// For one system that its tests run on; test/servers/kv does more, with servers that need POSIX.
 #include <algorithm>
 #include <array>
 #include <boost/asio/co_spawn.hpp>

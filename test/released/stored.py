@@ -16,7 +16,7 @@ from collections.abc import Callable
 from typing import Any
 
 sys.dont_write_bytecode = True
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "groups"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "servers/groups"))
 from hosts import PATIENCE, Failure, wait_until  # noqa: E402
 from operation import Server, StockServer, Trial, expect, new_trial  # noqa: E402
 

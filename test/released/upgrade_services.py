@@ -16,7 +16,7 @@ import sys
 from collections.abc import Callable, Iterator
 
 sys.dont_write_bytecode = True
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "groups"))
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "servers/groups"))
 from hosts import PATIENCE, Failure, wait_until  # noqa: E402
 from operation import (  # noqa: E402
     Client, Load, Server, StockServer, Trial, check, expect, in_parallel, new_trial)

@@ -119,7 +119,7 @@ run_mutants() { # checks that the simulator, exhaustive search and crash tests f
 
 compare_with_redis() { # compare_with_redis SECONDS
     [ -e /usr/bin/redis-check-rdb ] || { echo "there is no Redis server" && return 77; }
-    python3 test/process/compare_with_redis.py $demo/kv "$1"
+    python3 test/servers/kv/compare_with_redis.py $demo/kv "$1"
 }
 start_servers() { # CI runs the short forms of the others
     $clang/process --list_content 2>&1 | grep redigo && compare_with_redis 1 &&
@@ -130,9 +130,9 @@ run_servers() { # tests with a Go client, Redis, Prometheus, a slow host and mor
     built demo servers && built clang process node_tests faulty_system || return
     check process_test process_real_clients/redigo
     check compare_with_redis 120
-    check with_prometheus test/monitoring/run $demo --scrape
+    check with_prometheus test/servers/monitoring/run $demo --scrape
     check env QUORATE_SLOW_WRITES=6000 $clang/node_tests --run_test='node_real/a_slow_machine*'
-    check test/devices/run $demo/kv build/clang/test/libfaulty_system.so --long
+    check test/servers/devices/run $demo/kv build/clang/test/libfaulty_system.so --long
 }
 
 start_clients() { $clang/client --list_content 2>&1 | grep counted_writes; } # CI runs fewer writes
@@ -142,80 +142,80 @@ run_clients() { # sends a million exactly-once writes while servers are killed, 
 }
 
 start_groups() { # CI runs the other scripts with few groups
-    test/groups/levels.py --help && test/groups/large_state.py --help &&
+    test/servers/groups/levels.py --help && test/servers/groups/large_state.py --help &&
         compiles clang newer_shard_server
 }
 run_groups() { # writes to thousands of groups while their hosts are killed, drained or replaced
     built demo shard_server quoratectl && built clang group_server newer_shard_server || return
-    check test/groups/operation.py $demo/{shard_server,quoratectl} --groups 3000
-    check test/groups/faults.py $clang/group_server --groups 1000 --seconds 600
-    check test/groups/small_states.py $clang/group_server --groups 10000
-    check test/groups/large_state.py $demo/{shard_server,quoratectl}
-    check test/groups/levels.py $demo/shard_server $clang/newer_shard_server $demo/quoratectl
+    check test/servers/groups/operation.py $demo/{shard_server,quoratectl} --groups 3000
+    check test/servers/groups/faults.py $clang/group_server --groups 1000 --seconds 600
+    check test/servers/groups/small_states.py $clang/group_server --groups 10000
+    check test/servers/groups/large_state.py $demo/{shard_server,quoratectl}
+    check test/servers/groups/levels.py $demo/shard_server $clang/newer_shard_server $demo/quoratectl
 }
 
 start_serve_groups() {
-    test/groups/disk_space.py --help && compiles clang serve_groups_sample separate_host_server
+    test/servers/groups/disk_space.py --help && compiles clang serve_groups_sample separate_host_server
 }
 run_serve_groups() { # runs hosts with TLS and custom options, and measures their disk space
     built demo shard_server quoratectl && built clang inspect serve_groups_sample || return
-    check test/groups/served.py $demo/{shard_server,quoratectl} $clang/quorate_inspect \
+    check test/servers/groups/served.py $demo/{shard_server,quoratectl} $clang/quorate_inspect \
         --sample $clang/serve_groups_sample
-    check test/groups/disk_space.py $demo/{shard_server,quoratectl}
+    check test/servers/groups/disk_space.py $demo/{shard_server,quoratectl}
     built clang separate_host_server && check $clang/separate_host_server
 }
 
-start_placement() { test/groups/repair.py --help; } # CI runs it with 150 groups
+start_placement() { test/servers/groups/repair.py --help; } # CI runs it with 150 groups
 run_placement() { # lets hosts repair 3,000 groups under load, and measures 100,000 idle ones
-    local run=(test/groups/repair.py "$demo/shard_server" "$demo/quoratectl" --stable-after 10)
+    local run=(test/servers/groups/repair.py "$demo/shard_server" "$demo/quoratectl" --stable-after 10)
     built demo shard_server quoratectl || return
     check "${run[@]}" --dead-after 300 --groups 3000
     check "${run[@]}" --dead-after 300 --groups 100000 --idle 120
 }
 
-start_large_groups() { test/groups/large_store.py --help; } # CI runs it with 8 MiB
+start_large_groups() { test/servers/groups/large_store.py --help; } # CI runs it with 8 MiB
 run_large_groups() { # serves, moves and restores 4 GiB on RocksDB; needs 25 GB of disk
     built demo large_store large_store_client quoratectl &&
-        check test/groups/large_store.py $demo/{large_store,large_store_client,quoratectl} \
+        check test/servers/groups/large_store.py $demo/{large_store,large_store_client,quoratectl} \
             --mib 4096 --restore
 }
 
-start_database_faults() { test/groups/database_faults.py --help; }
+start_database_faults() { test/servers/groups/database_faults.py --help; }
 run_database_faults() { # cuts the power of hosts on RocksDB during writes and moves; needs root
     built demo large_store large_store_client quoratectl &&
-        check test/groups/database_faults.py $demo/{large_store,large_store_client,quoratectl}
+        check test/servers/groups/database_faults.py $demo/{large_store,large_store_client,quoratectl}
 }
 
 start_locks() { compiles clang locks_guard; } # CI runs the short form
 run_locks() { # measures when leases end, while leaders are killed and wall clocks jump
     built demo locks locks_elect && built clang locks_guard preloaded &&
-        check test/locks/run --long --guard $clang/locks_guard $demo/locks{,_elect} \
+        check test/servers/locks/run --long --guard $clang/locks_guard $demo/locks{,_elect} \
             build/clang/test/libpreloaded.so
 }
 
 start_witnesses() { # CI runs the short form
     clang++-16 -std=c++20 -fsyntax-only -Iinclude -DQUORATE_SEPARATE_{COMPILATION,SERVE,SERVICE} \
-        test/witness/leased_server.cpp
+        test/servers/witness/leased_server.cpp
 }
 run_witnesses() { # measures the pauses, the throughput and the bytes of two servers and a witness
     built demo servers quorate_witness && built clang leased_server &&
-        check test/witness/run --long --leased-server $clang/leased_server \
+        check test/servers/witness/run --long --leased-server $clang/leased_server \
             $demo/{quorate_witness,stock,stock_client,quoratectl,kv}
 }
 
-start_autopilot() { test/autopilot/run --help; } # CI runs the short form
+start_autopilot() { test/servers/autopilot/run --help; } # CI runs the short form
 run_autopilot() { # wipes disks and kills servers under load, and measures the automatic repairs
     built demo servers quorate_witness &&
-        check test/autopilot/run --long $demo/{stock,kv,quorate_witness,quoratectl}
+        check test/servers/autopilot/run --long $demo/{stock,kv,quorate_witness,quoratectl}
 }
 
 start_policies() {
     clang++-16 -std=c++20 -fsyntax-only -Iinclude -DOWN_POLICIES \
-        -DQUORATE_SEPARATE_{COMPILATION,SERVE,SERVICE} test/serve/sample.cpp
+        -DQUORATE_SEPARATE_{COMPILATION,SERVE,SERVICE} test/servers/serve/sample.cpp
 }
 run_policies() { # builds and runs the service of doc/serve.md that has its own quorum policy
     built demo quoratectl && built clang serve_weighted &&
-        check test/serve/run --weighted $clang/serve_weighted $demo/quoratectl
+        check test/servers/serve/run --weighted $clang/serve_weighted $demo/quoratectl
 }
 
 start_upgrade() { test/released/upgrade --check; } # CI runs upgrade.py with the current stock
@@ -224,7 +224,7 @@ run_upgrade() { # performs a rolling upgrade from the released servers, under lo
     local old=build/released/7400c5e0/bin seed # that script has built these programs
     [ -d $old ] && built clang stock2 upgrade_client || return 0
     for seed in 1 2 3; do
-        check test/upgrade/upgrade.py --seed $seed $old/stock $clang/stock2 $demo/quoratectl \
+        check test/servers/upgrade/upgrade.py --seed $seed $old/stock $clang/stock2 $demo/quoratectl \
             $clang/upgrade_client $old/stock_client
     done
 }
@@ -238,11 +238,11 @@ run_released() { # runs the examples, demos and tutorials of the releases with t
 }
 
 start_manual() { # the pages of the book are made, but Sphinx does not read them
-    test/tutorial/run --check && PYTHONPATH=doc/site python3 -B -c \
+    test/compile/tutorial/run --check && PYTHONPATH=doc/site python3 -B -c \
         'import pages, pathlib; pages.make(pathlib.Path("build/site/pages"))' && packages_exist book
 }
 run_manual() { # builds the manual, checks its links, and follows the tutorial to its end
-    check side_by_side doc/build -- test/tutorial/run
+    check side_by_side doc/build -- test/compile/tutorial/run
 }
 
 start_install() { # CI tests the quick methods, with a smaller program
@@ -255,23 +255,23 @@ run_install() { # tries every method of doc/vendoring.md on a bare Debian
     check packages_install ways sqlite && check test/install/run --long
 }
 
-start_service() { test/service/run --check; }
+start_service() { test/servers/systemd/run --check; }
 run_service() { # follows doc/running_under_systemd.md in three containers
     check packages_install ways service && built demo stock_tls quoratectl kv kv_ctl &&
-        check test/service/run $demo
+        check test/servers/systemd/run $demo
 }
 
 start_headers() { python3 test/tools/headers.py --all --compiler true; }
 run_headers() { # checks that each header compiles alone, and the budgets that CI skips
     check compiling python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
     check python3 test/tools/headers.py --all --compiler g++ --jobs "$jobs"
-    check test/budget/run --headers
-    check test/budget/run --programs
+    check test/compile/budget/run --headers
+    check test/compile/budget/run --programs
 }
 
-start_embedding() { bash -n test/embedding/run; } # CI has run its short form
+start_embedding() { bash -n test/compile/embedding/run; } # CI has run its short form
 run_embedding() { # tries each group of compiler flags separately, with both compilers
-    check side_by_side test/embedding/run --long g++ -- test/embedding/run --long clang++-16
+    check side_by_side test/compile/embedding/run --long g++ -- test/compile/embedding/run --long clang++-16
 }
 
 install_newest() { # install_newest [OPTION]: 77 if they cannot be had
@@ -313,17 +313,17 @@ run_b2_nodes() { # does the same for the other tests
     check with_b2 simulation node_tests net cores crash scripts
 }
 
-start_json_schema() { compiles clang json_samples && test/json_schema/run --check; }
+start_json_schema() { compiles clang json_samples && test/servers/json_schema/run --check; }
 run_json_schema() { # checks the generated schemas against from_json and to_json, with jsonschema
-    built clang json_samples && check test/json_schema/run $clang/json_samples
+    built clang json_samples && check test/servers/json_schema/run $clang/json_samples
 }
 
-start_schemathesis() { compiles clang openapi_server && test/openapi/run --check; }
+start_schemathesis() { compiles clang openapi_server && test/servers/openapi/run --check; }
 run_schemathesis() { # validates the OpenAPI description, and tests real servers against it
-    built clang openapi_server && check test/openapi/run $clang/openapi_server
+    built clang openapi_server && check test/servers/openapi/run $clang/openapi_server
 }
 
-start_quoracle() { test/quoracle/run $clang/quorum_lab programs 10; }
+start_quoracle() { test/cli/quoracle/run $clang/quorum_lab programs 10; }
 run_quoracle() { # compares strategies and searches with those of SciPy and quoracle
-    built demo quorum_lab && check test/quoracle/run $demo/quorum_lab
+    built demo quorum_lab && check test/cli/quoracle/run $demo/quorum_lab
 }

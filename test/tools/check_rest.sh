@@ -18,7 +18,7 @@ install_redis_py() {
 check_code() { # the first lines of each script say what it checks
     local script
     for script in test/tools/{tidy,layers,macros,names,reference_page,citations,readme}.py \
-        test/tools/{parts,mirrors}.py test/mutants/apply_test.py test/budget/limits_test.py; do
+        test/tools/{parts,mirrors}.py test/mutants/apply_test.py test/compile/budget/limits_test.py; do
         check python3 "$script"
     done
     check test/tools/fix --check
@@ -47,13 +47,13 @@ queue_checks() {
     later measure_echo_server
     later gcc_compiles_the_rest
     later compiling python3 test/tools/lint.py
-    later test/budget/run
+    later test/compile/budget/run
     later measure_echo_server
     later test/install/run
     later test/spec/run
-    later test/deployment/validate
+    later test/servers/deployment/validate
     later compiling python3 test/tools/must_not_compile.py g++ clang++-16
-    later "${fixed_addresses[@]}" test/coroutines/run g++ clang++-16
+    later "${fixed_addresses[@]}" test/compile/coroutines/run g++ clang++-16
 }
 
 # Only the error category may have a vtable, because Boost.System requires it.
@@ -70,8 +70,8 @@ with_prometheus() { # with_prometheus COMMAND...
 check_servers() {
     test_stages clang rest
     check has_one_vtable build/demo/bin/kv
-    check with_prometheus test/monitoring/run build/demo/bin
-    check test/status_page/run build/clang/bin/live_counter build/demo/bin/stock
+    check with_prometheus test/servers/monitoring/run build/demo/bin
+    check test/servers/status_page/run build/clang/bin/live_counter build/demo/bin/stock
 }
 
 # follows_spec PROGRAM FIRST_SEED COUNT [ACTION...]: its runs are runs of the specification, and

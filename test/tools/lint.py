@@ -31,17 +31,17 @@ PATHS = ["TEST_DIR", "KV_BINARY", "KV_CLIENT_BINARY", "KV_CTL_BINARY", "KV_ROCKS
          "ORDER_SERVER_BINARY", "STOCK_BINARY", "STOCK_CLIENT_BINARY", "SCRIPTS_BINARY",
          "PRELOADED_BINARY"]
 # These replace system calls, as a benchmark and a test of nodes do. So they are read apart.
-PRELOADED = "test/devices/faulty_system.cpp", "test/tools/huge_pages.cpp"
+PRELOADED = "test/servers/devices/faulty_system.cpp", "test/tools/huge_pages.cpp"
 # These sources are read with the headers: the global names of the benchmarks conflict with those of
 # tests, and only the simulated engine instantiates some templates of the simulator.
 WITH_HEADERS = "test/bench/", "test/support/simulated_engine.cpp"
 # So are these, each in a namespace of its own. Add a source here if its global names conflict.
 IN_NAMESPACE = ("example/outbox/", "example/shards/", "example/stock/stock.cpp",
-                "example/stock/stock2.cpp", "example/threads/", "test/embedding/node.cpp",
-                "test/fuzz/", "test/groups/client.cpp", "test/groups/sample.cpp",
-                "test/groups/separate_server.cpp", "test/net/")
+                "example/stock/stock2.cpp", "example/threads/", "test/compile/embedding/node.cpp",
+                "test/fuzz/", "test/servers/groups/client.cpp", "test/servers/groups/sample.cpp",
+                "test/servers/groups/separate_server.cpp", "test/library/net/")
 # These headers are read with the sources: their `counter` conflicts with that of the benchmarks.
-WITH_SOURCES = "test/node/"
+WITH_SOURCES = "test/library/node/"
 ENGINE = "include/quorate/driver/engine.hpp"
 ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
 # clang-tidy skips system headers. A header of the library is one, unless a unit has included it by
@@ -133,7 +133,7 @@ def main() -> int:
     python = [name for name, kind in kinds.items() if kind == "python3"]
     # What must not compile, what old releases wrote, and what is for another system or needs a
     # library that may be missing, is no matter of clang-tidy.
-    exempt = "test/must_not_compile/", "test/released/", "test/platforms/", "test/bench/cowsql"
+    exempt = "test/compile/must_not_compile/", "test/released/", "test/platforms/", "test/bench/cowsql"
     code = [name for name in names if not name.startswith(exempt) and "/windows_" not in name]
     sources = [name for name in code if name.endswith((".hpp", ".cpp"))]
     objections = tidy(sources)

@@ -3,7 +3,7 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """A header that uses a name which other libraries define as a macro hides that macro: its code is
 between includes of quorate/macros/push.hpp and pop.hpp. So is the code of a header with an
-attribute that Visual C++ does not know. test/embedding/foreign_macros.txt lists the macros.
+attribute that Visual C++ does not know. test/compile/embedding/foreign_macros.txt lists the macros.
 
   macros.py                  fails if these lines are missing, or a name is missing in push.hpp
   macros.py --fix [FILE...]  adds them, to all headers or to these"""
@@ -23,7 +23,7 @@ LAST = re.compile(r"(?m)^\}  // namespace.*\n")
 
 def foreign_macros() -> dict[str, re.Pattern]:
     """{name: the pattern of a use that the macro would replace}"""
-    listed = re.sub(r"#.*", "", (ROOT / "test/embedding/foreign_macros.txt").read_text())
+    listed = re.sub(r"#.*", "", (ROOT / "test/compile/embedding/foreign_macros.txt").read_text())
     return {name: re.compile(rf"\b{name}\b" + (r"\s*\(" if arguments else ""))
             for name, arguments in re.findall(r"(\w+)(\(\))?", listed)}
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Each test/must_not_compile/*.cpp must fail to compile, and the first error that the compiler
+"""Each test/compile/must_not_compile/*.cpp must fail to compile, and the first error that the compiler
 prints, or a note of it, must have the text that the first line of the file names:
 // error: <regex>
 
@@ -25,7 +25,7 @@ import sys
 
 from repository import ROOT, report
 
-FOLDER = ROOT / "test" / "must_not_compile"
+FOLDER = ROOT / "test/compile/must_not_compile"
 FLAGS = ["-std=c++20", "-isystem", str(ROOT / "include"), "-I", str(ROOT / "test"),
          "-fsyntax-only", "-ftemplate-backtrace-limit=0"]
 NO_LIMIT = {True: "-ferror-limit=0", False: "-fmax-errors=0"}  # clang's word, and g++'s
@@ -37,7 +37,7 @@ ERROR = re.compile(r"^\S.*?: (?:fatal )?error: ")
 WARNING = re.compile(r"^\S.*?: warning: ")
 NOTE = re.compile(r"^\S.*?: note: ")
 CONTEXT = re.compile(r"^\S.*?: +(?:In instantiation of|required (?:from|by)|in .constexpr. exp)")
-SHOWN = re.compile(r"(?s)<!-- from (test/must_not_compile/\S+) -->.*?"
+SHOWN = re.compile(r"(?s)<!-- from (test/compile/must_not_compile/\S+) -->.*?"
                    r"<!-- run by test/tools/must_not_compile.py -->\n```\n(.*?)\n```")
 
 
@@ -108,7 +108,7 @@ def problem_of(compiler, path, errors):
 def readme_problems(compiler: str, files: list[pathlib.Path], errors: list[list[str]]) -> list[str]:
     shown = SHOWN.search((ROOT / "README.md").read_text())
     if not shown:
-        return ["README.md: shows no file of test/must_not_compile with its message"]
+        return ["README.md: shows no file of test/compile/must_not_compile with its message"]
     path = ROOT / shown[1]
     if path not in files:
         return []

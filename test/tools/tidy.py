@@ -18,7 +18,7 @@ SOURCE_LINES_MAX = 700  # tests and examples
 FUNCTION_LINES_MAX = 70
 TABLE_ROW = r"\s*case [\w:]+: return\s*;"  # maps a value to a text; it adds nothing to follow
 # Besides C++ files and scripts, these have their columns checked.
-OTHER_FILES = ("*.md", "*.cmake", "CMakeLists.txt", "Jamfile", "test/scripts/*.txt")
+OTHER_FILES = ("*.md", "*.cmake", "CMakeLists.txt", "Jamfile", "test/protocol/scripts/*.txt")
 # What a page cannot wrap: a fenced block, a row of a table, a link on a line of its own.
 UNWRAPPABLE = re.compile(r"(?m)^ *(```(.*\n)+? *```.*|\|.*|([-*] )?!?\[[^\]\n]*\]\(\S*\)[.,:]?)$")
 # Here each stated precondition is asserted.
@@ -146,7 +146,7 @@ def check_header(name: str, text: str) -> Iterator[str]:
 
 
 def check_cpp(name: str, text: str) -> Iterator[str]:
-    if not text.startswith(LICENSE) and not name.startswith("test/must_not_compile/"):
+    if not text.startswith(LICENSE) and not name.startswith("test/compile/must_not_compile/"):
         yield f"{name}:1: the first two lines are the license, as in the other files"
     yield from check_columns(name, text)
     yield from check_banned(name, text, BANNED_TEXT)
@@ -165,7 +165,7 @@ def check_other(name: str, path: pathlib.Path) -> Iterator[str]:
     text = path.read_text()
     if path.suffix == ".md":
         text = UNWRAPPABLE.sub(lambda match: "\n" * match[0].count("\n"), text)
-    elif path.match("test/scripts/*"):
+    elif path.match("test/protocol/scripts/*"):
         text = re.sub(r"(?m)^(?!#).*", "", text)  # only comments count: a trace is as it is
     return check_columns(name, text)
 

@@ -5,7 +5,7 @@
 #include <quorate/command_guards.hpp>
 #include <variant>
 
-// None of these machines may cause a warning. test/must_not_compile has those that do.
+// None of these machines may cause a warning. test/compile/must_not_compile has those that do.
 BOOST_AUTO_TEST_SUITE(command_guards)
 
 namespace {

@@ -401,7 +401,7 @@ BOOST_AUTO_TEST_CASE(a_deque_is_read_as_a_vector_is_and_its_memory_counts) {
                 errc::request_too_large));
 }
 
-// test/json_schema checks the meaning of schemas, with an independent validator.
+// test/servers/json_schema checks the meaning of schemas, with an independent validator.
 BOOST_AUTO_TEST_CASE(a_schema_is_a_document_with_its_components) {
     struct flags {
         std::optional<bool> on;

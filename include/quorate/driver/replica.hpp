@@ -56,7 +56,7 @@ namespace quorate::inline v1::driver {
 ///    with a `replica::on_request`.
 /// 5. If the call waits, keep it in a `waiting_calls`. End it on cancellation, in
 ///    `conductor::end_operations` and `replica::drop`, and at its `replica::deadline`, if any.
-/// 6. Test it in test/node, also with cancellation, a stopped node and a destroyed context.
+/// 6. Test it in test/library/node, also with cancellation, a stopped node and a destroyed context.
 template <class Quorum, class... More>
 using usual_request =
     std::variant<requests::start<Quorum>, requests::transfer, requests::change<Quorum>,

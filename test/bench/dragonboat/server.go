@@ -5,7 +5,7 @@
 //
 //	dragonboat_server ID DIRECTORY ADDRESS,ADDRESS,...
 //
-// It is the counterpart of test/groups/server.cpp, and has those of its commands that the
+// It is the counterpart of test/servers/groups/server.cpp, and has those of its commands that the
 // comparison needs. The one difference: every host must get the command `create`.
 package main
 

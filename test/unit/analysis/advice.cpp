@@ -57,7 +57,7 @@ BOOST_AUTO_TEST_CASE(a_present_system_that_is_too_large_to_solve_is_not_said_to_
                      "the current system"));
 }
 
-// test/process/kv_ctl.cpp has real servers, which are not far apart.
+// test/servers/kv/kv_ctl.cpp has real servers, which are not far apart.
 BOOST_AUTO_TEST_CASE(kv_ctl_turns_reported_round_trips_into_commands) {
     std::vector<quoratectl::seen_member> members{
         {{1}, 0, {{2, 900}, {3, 80000}, {14, 80000}, {9, 1}}},

@@ -214,7 +214,7 @@ BOOST_AUTO_TEST_CASE(the_search_of_the_plots) {
 }
 
 BOOST_AUTO_TEST_CASE(the_loads_of_the_tables_and_plots) {
-    std::ifstream file{QUORATE_TEST_DIR "/quoracle/loads.txt"};
+    std::ifstream file{QUORATE_TEST_DIR "/cli/quoracle/loads.txt"};
     std::string rule;
     std::optional<placement> p;
     int compared = 0;

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// What the scripts of test/scripts cannot say, because their world answers every load at once and
+// What the scripts of test/protocol/scripts cannot say, because their world answers every load at once and
 // never restarts a cluster of one in a hurry.
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 #include <quorate/core/witness.hpp>
 #include "resting_group.hpp"
 
-// Witnesses in groups that rest. The scripts of test/scripts cover the other groups.
+// Witnesses in groups that rest. The scripts of test/protocol/scripts cover the other groups.
 
 BOOST_AUTO_TEST_SUITE(core_witness)
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <laws/changes.hpp>
+#include <protocol/laws/changes.hpp>
 #include <optional>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorums/majority.hpp>

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <boost/test/unit_test.hpp>
-#include <laws/witnesses.hpp>
+#include <protocol/laws/witnesses.hpp>
 #include <quorate/types.hpp>
 
 BOOST_AUTO_TEST_SUITE(laws_witnesses)

@@ -11,7 +11,7 @@ BOOST_AUTO_TEST_SUITE(driver_calls_no_token)
 using namespace quorate;
 namespace asio = boost::asio;
 
-// What a call without any token says stands in test/must_not_compile.
+// What a call without any token says stands in test/compile/must_not_compile.
 BOOST_AUTO_TEST_CASE(the_token_of_the_executor_counts_if_it_has_one) {
     using plain = asio::io_context::executor_type;
     using awaited = asio::use_awaitable_t<>::executor_with_default<plain>;

@@ -1,0 +1,430 @@
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#
+# For `promtool test rules`: each alert comes when it should, and stays away from a healthy cluster.
+# A series is "value at minute 0, then the next ones"; "1x20" is 1, 21 times, "0+60x20" grows.
+rule_files: [../../../doc/monitoring/alerts.yml]
+evaluation_interval: 1m
+tests:
+  # A healthy cluster under load, whose nodes are restarted one after the other: silence.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="quorate", instance="a"}', values: '1x30'}
+      - {series: 'up{job="other", instance="b"}', values: '0x30'}
+      - {series: 'quorate_leader_id{job="quorate", instance="a"}', values: '1x10 0 2x19'}
+      - {series: 'quorate_leader_id{job="quorate", instance="b"}', values: '1x10 0 2x19'}
+      - {series: 'process_start_time_seconds{job="quorate", instance="a"}', values: '1x10 600x20'}
+      - {series: 'quorate_stalled{job="quorate", instance="a", work="disk"}', values: '0x9 1 0x20'}
+      - {series: 'quorate_node_info{job="quorate", instance="a", cluster="x"}', values: '1x30'}
+      - {series: 'quorate_node_info{job="quorate", instance="b", cluster="x"}', values: '1x30'}
+      - {series: 'quorate_node_info{job="quorate", instance="c", cluster="none"}', values: '1x30'}
+      - {series: 'quorate_node_info{job="quorate-2", instance="d", cluster="y"}', values: '1x30'}
+      - series: 'quorate_kv_failures_total{job="quorate", instance="a", outcome="unknown"}'
+        values: '0x10 7x20'
+      - series: 'quorate_kv_failures_total{job="quorate", instance="b", outcome="unknown"}'
+        values: '0x13 7x17'
+      - {series: 'quorate_elections_won_total{job="quorate", instance="a"}', values: '1x30'}
+      - {series: 'quorate_elections_won_total{job="quorate", instance="b"}', values: '0x9 1 2 3 4 5x17'}
+      - {series: 'quorate_elections_won_total{job="quorate-hosts"}', values: '0x9 1000x20'}
+      - {series: 'quorate_host_groups{job="quorate-hosts"}', values: '3000x30'}
+      - {series: 'quorate_host_log_syncs_total{instance="h"}', values: '0+6000x30'}
+      - {series: 'quorate_host_log_slow_syncs_total{instance="h"}', values: '0+50x30'}
+      - {series: 'quorate_host_groups_repairing{instance="h"}', values: '9x9 0x20'}
+      - {series: 'quorate_host_groups_snapshot_failing{instance="h"}', values: '9x9 0x20'}
+      - {series: 'quorate_host_state_differences{instance="h"}', values: '3x9 1x20'}
+      - series: 'quorate_disk_call_seconds_bucket{instance="a", call="sync", le="0.01"}'
+        values: '0+6000x30'
+      - series: 'quorate_disk_call_seconds_bucket{instance="a", call="sync", le="+Inf"}'
+        values: '0+6000x30'
+      - {series: 'quorate_commit_index{job="quorate", instance="a"}', values: '0+60000x30'}
+      - {series: 'quorate_applied_index{job="quorate", instance="b"}', values: '0+59000x30'}
+      - {series: 'quorate_repairs{job="quorate", instance="a"}', values: '1x9 0x20'}
+      - {series: 'quorate_exposed{job="quorate", instance="a"}', values: '0x27 1x2'}
+      - {series: 'quorate_states_differ_total{job="quorate", instance="a"}', values: '3x30'}
+      - {series: 'quorate_certificate_needs_renewal{job="quorate", instance="a"}', values: '0x30'}
+      - series: 'quorate_kv_certificate_needs_renewal{job="quorate", instance="a"}'
+        values: '0x30'
+      - {series: 'quorate_snapshot_failing{job="quorate", instance="a"}', values: '1x9 0x20'}
+      - series: 'quorate_kv_refused_connections_total{job="quorate", instance="a"}'
+        values: '9x30'
+      - {series: 'quorate_kv_time_seconds{job="quorate", instance="a"}', values: '0+60x30'}
+      - {series: 'quorate_kv_time_seconds{job="quorate", instance="b"}', values: '0x30'}
+      - series: 'quorate_kv_clock_differs_seconds{job="quorate", instance="a"}'
+        values: '1x30'
+      - series: 'quorate_service_start_time_seconds{job="quorate", instance="a"}'
+        values: '1x10 600x20'
+      - series: 'quorate_service_requests_total{route="commands/add", outcome="invalid"}'
+        values: '0+9x30'
+      - series: 'quorate_service_requests_total{route="ready", outcome="rejected"}'
+        values: '0+9x30'
+      - series: 'quorate_service_requests_total{route="commands/add", outcome="unknown"}'
+        values: '0x13 7x17'
+      - series: 'quorate_service_refused_connections_total{job="quorate", instance="a"}'
+        values: '9x30'
+      - series: 'quorate_service_refused_sessions_total{job="quorate", instance="a"}'
+        values: '9x30'
+      - series: 'quorate_service_watches{job="quorate", instance="a"}'
+        values: '80x30'
+      - series: 'quorate_service_watches_limit{job="quorate", instance="a"}'
+        values: '100x30'
+      - series: 'quorate_service_time_seconds{job="quorate", instance="c"}'
+        values: '0+60x30'
+      - series: 'quorate_port_certificate_needs_renewal{job="quorate", instance="a", port="client"}'
+        values: '0x30'
+      # Server b dies, and a spare takes its place at the second attempt. Spare c is cut off.
+      - {series: 'up{job="quorate-3", instance="b"}', values: '1x17 0x12'}
+      - {series: 'quorate_leader_id{job="quorate-3", instance="a"}', values: '1x30'}
+      - {series: 'quorate_leader_id{job="quorate-3", instance="c"}', values: '1x17 0x12'}
+      - {series: 'quorate_autopilot_state{job="quorate-3", state="idle"}', values: '1x17 0x11 1'}
+      - {series: 'quorate_autopilot_state{job="quorate-3", state="waiting"}', values: '0x17 1x9 0x2'}
+      - {series: 'quorate_autopilot_state{job="quorate-3", state="changing"}', values: '0x27 1x1 0'}
+      - {series: 'quorate_autopilot_needs_operator{job="quorate-3"}', values: '0x27 1x1 0'}
+      - {series: 'quorate_autopilot_servers{job="quorate-3", health="working"}', values: '4x17 2x12'}
+      - {series: 'quorate_autopilot_servers{job="quorate-3", health="silent"}', values: '0x17 2x12'}
+      # An operator pauses the autopilot for some work.
+      - {series: 'quorate_autopilot_state{job="quorate-4", state="paused"}', values: '1x30'}
+    alert_rule_test:
+      - {eval_time: 29m, alertname: QuorateServerMissing}
+      - {eval_time: 29m, alertname: QuorateCannotRepairItself}
+      - {eval_time: 29m, alertname: QuorateAutopilotInactive}
+      - {eval_time: 29m, alertname: QuorateWatchesNearLimit}
+      - {eval_time: 29m, alertname: QuorateSessionsRefused}
+      - {eval_time: 29m, alertname: QuorateNoLeader}
+      - {eval_time: 29m, alertname: QuorateNodeDown}
+      - {eval_time: 29m, alertname: QuorateNodeAlone}
+      - {eval_time: 29m, alertname: QuorateStalled}
+      - {eval_time: 29m, alertname: QuorateTwoClusters}
+      - {eval_time: 17m, alertname: QuorateClientsGetErrors}
+      - {eval_time: 17m, alertname: QuorateManyElections}
+      - {eval_time: 29m, alertname: QuorateSlowDisk}
+      - {eval_time: 29m, alertname: QuorateNodeLags}
+      - {eval_time: 29m, alertname: QuorateRepairs}
+      - {eval_time: 29m, alertname: QuorateExposed}
+      - {eval_time: 29m, alertname: QuorateCertificateExpires}
+      - {eval_time: 29m, alertname: QuorateSnapshotFails}
+      - {eval_time: 29m, alertname: QuorateClientsRefused}
+      - {eval_time: 29m, alertname: QuorateStatesDiffer}
+      - {eval_time: 29m, alertname: QuorateClockAhead}
+      - {eval_time: 29m, alertname: QuorateClockWrong}
+  # Each of these is sick in one way.
+  - interval: 1m
+    input_series:
+      - {series: 'quorate_leader_id{job="quorate-1", instance="a"}', values: '3x10 0x20'}
+      - {series: 'up{job="quorate", instance="b"}', values: '0x30'}
+      - {series: 'process_start_time_seconds{job="quorate", instance="q"}', values: '0+60x30'}
+      - {series: 'quorate_leader_id{job="quorate", instance="b"}', values: '3x30'}
+      - {series: 'quorate_autopilot_state{job="quorate", state="idle"}', values: '0x30'}
+      - {series: 'quorate_autopilot_state{job="quorate", state="blocked"}', values: '1x30'}
+      - {series: 'quorate_leader_id{job="quorate", instance="c"}', values: '0x30'}
+      - {series: 'quorate_stalled{job="quorate", instance="d", work="disk"}', values: '1x30'}
+      - {series: 'quorate_node_info{job="quorate", instance="e", cluster="x"}', values: '1x30'}
+      - {series: 'quorate_node_info{job="quorate", instance="f", cluster="y"}', values: '1x30'}
+      - series: 'quorate_kv_failures_total{job="quorate", instance="g", outcome="rejected"}'
+        values: '0+9x30'
+      - {series: 'quorate_elections_won_total{job="quorate", instance="h"}', values: '0+1x30'}
+      - series: 'quorate_disk_call_seconds_bucket{instance="i", call="sync", le="0.1"}'
+        values: '0+50x30'
+      - series: 'quorate_disk_call_seconds_bucket{instance="i", call="sync", le="0.3"}'
+        values: '0+100x30'
+      - series: 'quorate_disk_call_seconds_bucket{instance="i", call="sync", le="+Inf"}'
+        values: '0+100x30'
+      - {series: 'quorate_host_log_syncs_total{instance="u"}', values: '0+6000x30'}
+      - {series: 'quorate_host_log_slow_syncs_total{instance="u"}', values: '0+70x30'}
+      - {series: 'quorate_host_groups_repairing{instance="u"}', values: '2x30'}
+      - {series: 'quorate_host_groups_exposed{instance="u"}', values: '2x30'}
+      - {series: 'quorate_host_groups_snapshot_failing{instance="u"}', values: '2x30'}
+      - {series: 'quorate_host_state_differences{instance="u"}', values: '3x5 0x3 1x20'}
+      - {series: 'quorate_commit_index{job="quorate", instance="j"}', values: '200005x30'}
+      - {series: 'quorate_applied_index{job="quorate", instance="k"}', values: '5x30'}
+      - {series: 'quorate_repairs{job="quorate", instance="l"}', values: '1x30'}
+      - {series: 'quorate_exposed{job="quorate", instance="l"}', values: '1x30'}
+      - {series: 'quorate_states_differ_total{job="quorate", instance="l"}', values: '0x9 1x20'}
+      - {series: 'quorate_certificate_needs_renewal{job="quorate", instance="o"}', values: '1x30'}
+      - series: 'quorate_kv_certificate_needs_renewal{job="quorate", instance="p"}'
+        values: '1x30'
+      - {series: 'quorate_snapshot_failing{job="quorate", instance="m"}', values: '1x30'}
+      - series: 'quorate_kv_refused_connections_total{job="quorate", instance="n"}'
+        values: '0+1x30'
+      - {series: 'quorate_kv_time_seconds{job="quorate", instance="r"}', values: '3600+60x30'}
+      - series: 'quorate_kv_clock_differs_seconds{job="quorate", instance="s"}'
+        values: '60x30'
+      - series: 'quorate_service_start_time_seconds{job="quorate", instance="t"}'
+        values: '0+60x30'
+      - series: 'quorate_service_requests_total{instance="t", route="sessions", outcome="rejected"}'
+        values: '0+9x30'
+      - series: 'quorate_service_refused_connections_total{job="quorate", instance="t"}'
+        values: '0+1x30'
+      - series: 'quorate_service_refused_sessions_total{job="quorate", instance="t"}'
+        values: '0+1x30'
+      - series: 'quorate_service_watches{job="quorate", instance="t"}'
+        values: '95x30'
+      - series: 'quorate_service_watches_limit{job="quorate", instance="t"}'
+        values: '100x30'
+      - series: 'quorate_service_time_seconds{job="quorate-1", instance="t"}'
+        values: '120+60x30'
+      - series: 'quorate_port_certificate_needs_renewal{job="quorate", instance="t", port="client"}'
+        values: '1x30'
+    alert_rule_test:
+      - eval_time: 29m
+        alertname: QuorateWatchesNearLimit
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: t, severity: ticket}
+            exp_annotations:
+              summary: "t has 95 watches, which is near its limit"
+      - eval_time: 29m
+        alertname: QuorateSessionsRefused
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: t, severity: page}
+            exp_annotations:
+              summary: "t refuses new sessions; run quoratectl limit-sessions"
+      - eval_time: 29m
+        alertname: QuorateNoLeader
+        exp_alerts:
+          - exp_labels: {job: quorate-1, severity: page}
+            exp_annotations:
+              summary: "quorate-1: there is no leader, so clients can neither read nor write"
+      - eval_time: 29m
+        alertname: QuorateNodeDown
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: t, severity: page}
+            exp_annotations:
+              summary: "t is down, or keeps restarting"
+          - exp_labels: {job: quorate, instance: b, severity: page}
+            exp_annotations: {summary: "b is down, or keeps restarting"}
+          - exp_labels: {job: quorate, instance: q, severity: page}
+            exp_annotations: {summary: "q is down, or keeps restarting"}
+      - eval_time: 29m
+        alertname: QuorateNodeAlone
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: c, severity: page}
+            exp_annotations: {summary: "c is cut off from its cluster; run quoratectl status"}
+      - eval_time: 29m
+        alertname: QuorateStalled
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: d, work: disk, severity: page}
+            exp_annotations: {summary: "d: the disk makes no progress; check the disk, or look for a slow command"}
+      - eval_time: 29m
+        alertname: QuorateTwoClusters
+        exp_alerts:
+          - exp_labels: {job: quorate, severity: page}
+            exp_annotations: {summary: "quorate: its nodes belong to different clusters; see doc/monitoring.md"}
+      - eval_time: 29m
+        alertname: QuorateClientsGetErrors
+        exp_alerts:
+          - exp_labels: {instance: t, severity: page}
+            exp_annotations:
+              summary: "t: client requests have been failing for minutes"
+          - exp_labels: {job: quorate, instance: g, severity: page}
+            exp_annotations: {summary: "g: client requests have been failing for minutes"}
+      - eval_time: 29m
+        alertname: QuorateManyElections
+        exp_alerts:
+          - exp_labels: {job: quorate, severity: ticket}
+            exp_annotations: {summary: "quorate: the leader keeps changing; check the disks and the network"}
+      - eval_time: 29m
+        alertname: QuorateSlowDisk
+        exp_alerts:
+          - exp_labels: {instance: i, call: sync, severity: ticket}
+            exp_annotations:
+              summary: "i: over 1% of disk syncs take more than 100 ms; check the disk"
+          - exp_labels: {instance: u, severity: ticket}
+            exp_annotations:
+              summary: "u: over 1% of disk syncs take more than 100 ms; check the disk"
+      - eval_time: 29m
+        alertname: QuorateNodeLags
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: k, severity: ticket}
+            exp_annotations: {summary: "k is 200000 log entries behind; check its disk and network"}
+      - eval_time: 29m
+        alertname: QuorateExposed
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: l, severity: page}
+            exp_annotations:
+              summary: "l relies on a witness, so new writes are on fewer disks; do not restart it"
+          - exp_labels: {instance: u, severity: page}
+            exp_annotations:
+              summary: "u relies on a witness, so new writes are on fewer disks; do not restart it"
+      - eval_time: 29m
+        alertname: QuorateRepairs
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: l, severity: ticket}
+            exp_annotations:
+              summary: "l is repairing a log, and cannot vote; stop no other server"
+          - exp_labels: {instance: u, severity: ticket}
+            exp_annotations:
+              summary: "u is repairing a log, and cannot vote; stop no other server"
+      - eval_time: 29m
+        alertname: QuorateStatesDiffer
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: l, severity: page}
+            exp_annotations:
+              summary: "l found members with different states; see its log"
+          - exp_labels: {instance: u, severity: page}
+            exp_annotations:
+              summary: "u found members with different states; see its log"
+      - eval_time: 29m
+        alertname: QuorateCertificateExpires
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: t, port: client, severity: ticket}
+            exp_annotations:
+              summary: "t: its certificate expires soon, or has expired"
+          - exp_labels: {job: quorate, instance: o, severity: ticket}
+            exp_annotations: {summary: "o: its certificate expires soon, or has expired"}
+          - exp_labels: {job: quorate, instance: p, severity: ticket}
+            exp_annotations: {summary: "p: its certificate expires soon, or has expired"}
+      - eval_time: 29m
+        alertname: QuorateSnapshotFails
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: m, severity: ticket}
+            exp_annotations: {summary: "m cannot save or receive a snapshot, so its log grows"}
+          - exp_labels: {instance: u, severity: ticket}
+            exp_annotations: {summary: "u cannot save or receive a snapshot, so its log grows"}
+      - eval_time: 29m
+        alertname: QuorateClientsRefused
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: t, severity: ticket}
+            exp_annotations:
+              summary: "t has reached its connection limit, and refuses clients"
+          - exp_labels: {job: quorate, instance: n, severity: ticket}
+            exp_annotations: {summary: "n has reached its connection limit, and refuses clients"}
+      - eval_time: 29m
+        alertname: QuorateClockAhead
+        exp_alerts:
+          - exp_labels: {job: quorate-1, severity: ticket}
+            exp_annotations:
+              summary: "quorate-1: a clock is or was 2m 0s ahead"
+          - exp_labels: {job: quorate, severity: ticket}
+            exp_annotations: {summary: "quorate: a clock is or was 1h 0m 0s ahead"}
+      - eval_time: 29m
+        alertname: QuorateClockWrong
+        exp_alerts:
+          - exp_labels: {job: quorate-1, instance: t, severity: ticket}
+            exp_annotations:
+              summary: "t: its clock is 2m 0s ahead or behind"
+          - exp_labels: {job: quorate, instance: s, severity: ticket}
+            exp_annotations: {summary: "s: its clock is 1m 0s ahead or behind"}
+  - name: a disk runs low
+    interval: 1m
+    input_series:
+      - series: 'quorate_disk_low{job="quorate", instance="a"}'
+        values: 0+0x9 1+0x9
+    alert_rule_test:
+      - {eval_time: 7m, alertname: QuorateDiskLow}
+      - eval_time: 15m
+        alertname: QuorateDiskLow
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, severity: page}
+            exp_annotations: {summary: "a is running out of disk space"}
+
+  - name: hosts of many groups
+    interval: 1m
+    input_series:
+      - series: 'quorate_host_groups_in_trouble{job="quorate", instance="a", trouble="leaderless"}'
+        values: 0 0 0 0 0 0 900 900 0 3+0x20
+      - series: 'quorate_host_groups_in_trouble{job="quorate", instance="a", trouble="degraded"}'
+        values: 2+0x29
+      - series: 'quorate_host_groups_in_trouble{job="quorate", instance="a", trouble="lagging"}'
+        values: 4+0x39
+      - series: 'quorate_host_disk_hung{job="quorate", instance="a"}'
+        values: 0+0x9 1+0x9
+      - series: 'quorate_host_full{job="quorate", instance="a"}'
+        values: 0+0x9 1+0x9
+    alert_rule_test:
+      - {eval_time: 7m, alertname: QuorateGroupsInTrouble}
+      - {eval_time: 7m, alertname: QuorateGroupsDegraded}
+      - {eval_time: 7m, alertname: QuorateGroupsLagging}
+      - eval_time: 35m
+        alertname: QuorateGroupsLagging
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, trouble: lagging, severity: ticket}
+            exp_annotations: {summary: "a has 4 replicas that have not caught up"}
+      - {eval_time: 7m, alertname: QuorateHostFull}
+      - {eval_time: 7m, alertname: QuorateHostDiskHung}
+      - eval_time: 15m
+        alertname: QuorateHostDiskHung
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, severity: page}
+            exp_annotations: {summary: "a cannot sync its log, so it has disconnected from the other hosts"}
+      - eval_time: 15m
+        alertname: QuorateGroupsInTrouble
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, trouble: leaderless, severity: page}
+            exp_annotations: {summary: "a has 3 replicas in trouble: leaderless"}
+      - eval_time: 25m
+        alertname: QuorateGroupsDegraded
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, trouble: degraded, severity: ticket}
+            exp_annotations: {summary: "a has 2 groups with a missing replica or an old address; run quoratectl groups trouble"}
+      - eval_time: 15m
+        alertname: QuorateHostFull
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, severity: page}
+            exp_annotations: {summary: "a is full, so it rejects writes; free space or move groups"}
+  # Clusters with an autopilot. The leader of "quorate-5" changes from a to b at minute 40.
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="quorate-1", instance="b"}', values: '0x70'}
+      - {series: 'quorate_autopilot_state{job="quorate-1", state="idle"}', values: '1x70'}
+      - {series: 'quorate_autopilot_servers{job="quorate-2", health="silent"}', values: '1x70'}
+      - {series: 'quorate_autopilot_state{job="quorate-2", state="waiting"}', values: '1x70'}
+      - {series: 'quorate_leader_id{job="quorate-3", instance="b"}', values: '0x70'}
+      - {series: 'quorate_autopilot_state{job="quorate-3", state="idle"}', values: '1x70'}
+      - {series: 'up{job="quorate-4", instance="b"}', values: '0x70'}
+      - {series: 'quorate_autopilot_state{job="quorate-4", state="blocked"}', values: '1x70'}
+      - {series: 'quorate_autopilot_needs_operator{job="quorate-4", instance="a"}', values: '1x70'}
+      - {series: 'quorate_autopilot_needs_operator{job="quorate-4", instance="c"}', values: '0x70'}
+      - series: 'quorate_autopilot_state{job="quorate-5", instance="a", state="paused"}'
+        values: '1x39 0x30'
+      - series: 'quorate_autopilot_state{job="quorate-5", instance="b", state="paused"}'
+        values: '0x40 1x29'
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: QuorateServerMissing
+        exp_alerts:
+          - exp_labels: {job: quorate-1, severity: ticket}
+            exp_annotations: {summary: "quorate-1: a server is down or cut off, so a spare may be missing; run quoratectl autopilot"}
+          - exp_labels: {job: quorate-2, severity: ticket}
+            exp_annotations: {summary: "quorate-2: a server is down or cut off, so a spare may be missing; run quoratectl autopilot"}
+          - exp_labels: {job: quorate-3, severity: ticket}
+            exp_annotations: {summary: "quorate-3: a server is down or cut off, so a spare may be missing; run quoratectl autopilot"}
+      - eval_time: 5m
+        alertname: QuorateCannotRepairItself
+        exp_alerts:
+          - exp_labels: {job: quorate-4, severity: page}
+            exp_annotations: {summary: "quorate-4: a voter is dead, and the autopilot cannot replace it; run quoratectl autopilot"}
+      - eval_time: 65m
+        alertname: QuorateAutopilotInactive
+        exp_alerts:
+          - exp_labels: {job: quorate-4, state: blocked, severity: ticket}
+            exp_annotations: {summary: "quorate-4: the autopilot has been blocked for an hour; run quoratectl autopilot"}
+          - exp_labels: {job: quorate-5, state: paused, severity: ticket}
+            exp_annotations: {summary: "quorate-5: the autopilot has been paused for an hour; run quoratectl autopilot"}
+
+  - name: all hosts of a catalog raise one alert together, and a repair raises none
+    interval: 1m
+    input_series:
+      - {series: 'quorate_catalog_phase{job="quorate-1", instance="a", phase="leaderless"}', values: '1x70'}
+      - {series: 'quorate_catalog_phase{job="quorate-1", instance="b", phase="leaderless"}', values: '1x70'}
+      - {series: 'quorate_catalog_phase{job="quorate-2", phase="paused"}', values: '1x70'}
+      - {series: 'quorate_catalog_groups_in_trouble{job="quorate-2", trouble="lost"}', values: '2x70'}
+      - {series: 'quorate_catalog_phase{job="quorate-3", phase="working"}', values: '1x70'}
+      - {series: 'quorate_catalog_groups_in_trouble{job="quorate-3", trouble="degraded"}', values: '9x70'}
+    alert_rule_test:
+      - {eval_time: 4m, alertname: QuorateCatalogInactive}
+      - {eval_time: 55m, alertname: QuorateCatalogWaits}
+      - {eval_time: 4m, alertname: QuorateGroupsUnavailable}
+      - eval_time: 65m
+        alertname: QuorateCatalogInactive
+        exp_alerts:
+          - exp_labels: {job: quorate-1, phase: leaderless, severity: page}
+            exp_annotations: {summary: "quorate-1: the catalog is leaderless, so nothing is repaired; run quoratectl autopilot"}
+      - eval_time: 65m
+        alertname: QuorateCatalogWaits
+        exp_alerts:
+          - exp_labels: {job: quorate-2, phase: paused, severity: ticket}
+            exp_annotations: {summary: "quorate-2: the catalog has been paused for an hour; run quoratectl autopilot"}
+      - eval_time: 65m
+        alertname: QuorateGroupsUnavailable
+        exp_alerts:
+          - exp_labels: {job: quorate-2, trouble: lost, severity: page}
+            exp_annotations: {summary: "quorate-2: 2 groups are lost; run quoratectl autopilot"}
