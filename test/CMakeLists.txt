@@ -16,8 +16,8 @@ if(WIN32)  # these use calls of POSIX
     list(APPEND elsewhere unit/log_stores/posix_*.cpp unit/log_stores/holes*.cpp
         unit/backups/stream*.cpp unit/transports/tls_*.cpp unit/observers/metrics*.cpp
         unit/example_quoratectl/*.cpp
-        unit/testing/state_machine_suite*.cpp unit/testing/codec_suite*.cpp library/crash/allocations.cpp
-        library/node/allocations.cpp)
+        unit/testing/state_machine_suite*.cpp unit/testing/codec_suite*.cpp
+        library/crash/allocations.cpp library/node/allocations.cpp)
     list(APPEND elsewhere unit/service/process/service_manager.cpp
         unit/service/process/log_line.cpp)
     list(APPEND elsewhere unit/service/page/style.cpp)  # it would need the DLL of OpenSSL
@@ -38,8 +38,9 @@ quorate_unit(network unit/example_kv unit/example_quoratectl unit/json.cpp unit/
 quorate_unit(quorums unit/analysis unit/bench unit/example_witness unit/quorums)
 quorate_unit(kits unit/testing)
 quorate_unit(autopilots unit/cataloging unit/piloting)
-quorate_unit(node_engines library/node/instantiation.cpp library/node/leases.cpp library/node/quorum_systems.cpp
-    library/node/released.cpp library/node/rolling.cpp library/node/slow_snapshots.cpp)
+quorate_unit(node_engines library/node/instantiation.cpp library/node/leases.cpp
+    library/node/quorum_systems.cpp library/node/released.cpp library/node/rolling.cpp
+    library/node/slow_snapshots.cpp)
 if(QUORATE_TESTS_BY_FOLDER)  # the simulated engines share most of their code
     list(APPEND elsewhere sim/engines.cpp)
     target_sources(quorate_sim PRIVATE sim/engines.cpp)
@@ -53,8 +54,10 @@ endif()
 quorate_stage(quick)
 quorate_suite(node_tests 600 library/node EXCEPT ${elsewhere} LINK quorate::service
     ASAN library/node
-    TSAN library/node/admin_server.cpp library/node/instantiation.cpp library/node/late_signal.cpp library/node/real.cpp
-         library/node/server.cpp library/node/threaded.cpp library/node/tokens.cpp library/node/autopilot_threads.cpp)
+    TSAN library/node/admin_server.cpp library/node/instantiation.cpp library/node/late_signal.cpp
+    library/node/real.cpp
+         library/node/server.cpp library/node/threaded.cpp library/node/tokens.cpp
+         library/node/autopilot_threads.cpp)
 quorate_suite(unit 600 unit library/contract EXCEPT ${elsewhere} LINK ${tls} ${json}
     ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/hosting unit/json.cpp
          unit/log_stores unit/service unit/snapshot_stores unit/transports
@@ -69,8 +72,8 @@ else()  # a shell script makes the certificates
     if(QUORATE_SANITIZE)
         set(replaces_new library/host/memory.cpp)
     endif()
-    set(threaded library/host/errors.cpp library/host/groups.cpp library/host/backups.cpp library/host/admin_server.cpp
-        library/host/server.cpp library/host/catalog.cpp)
+    set(threaded library/host/errors.cpp library/host/groups.cpp library/host/backups.cpp
+        library/host/admin_server.cpp library/host/server.cpp library/host/catalog.cpp)
     quorate_suite(hosts 600 library/host EXCEPT ${replaces_new}
         LINK quorate::catalog quorate::service ${tls}
         ASAN ${threaded} library/host/lost_groups.cpp TSAN ${threaded})
@@ -105,8 +108,8 @@ if(QUORATE_SANITIZE MATCHES "thread")  # this file needs no server
     quorate_suite(client 300 servers/client TSAN servers/client/handlers.cpp)
 elseif(NOT WIN32)
     quorate_program(order_server servers/order_server LINK quorate::serve)
-    quorate_suite(client 1200 servers/client LINK quorate::client quorate::compiled quorate::service ${tls}
-        STARTS kv order_server stock stock_client)
+    quorate_suite(client 1200 servers/client LINK quorate::client quorate::compiled quorate::service
+        ${tls} STARTS kv order_server stock stock_client)
 endif()
 if(QUORATE_ROCKSDB)
     quorate_suite(rocksdb 300 library/rocksdb unit/log_stores/rocksdb.cpp LINK quorate_rocksdb
@@ -123,7 +126,8 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     quorate_program(serve_sample servers/serve/sample.cpp WITHOUT_BASE LINK quorate::serve_tls)
     quorate_check(serve 300 "${here}/servers/serve/run" <serve_sample> <quoratectl> <stock>)
     quorate_check(outbox 300 "${here}/servers/serve/outbox.py" <outbox>)
-    quorate_check(autopilot_operation 300 "${here}/servers/autopilot/operate.py" <stock> <quoratectl>)
+    quorate_check(autopilot_operation 300 "${here}/servers/autopilot/operate.py" <stock>
+        <quoratectl>)
     quorate_check(proxies 300 "${here}/servers/serve/proxies.py" <stock>)
     foreach(name stock kv shard_server)
         quorate_check(stop_${name} 300 "${here}/servers/serve/stop.py" <${name}> <quoratectl>)
@@ -134,7 +138,8 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     quorate_check(upgrade_page 300 "${here}/servers/upgrade/page.py"
         <stock> <stock2> <stock_client> <quoratectl>)
     if(TARGET sqlite)
-        quorate_program(sqlite_next servers/upgrade/sqlite_next.cpp LINK quorate::serve SQLite::SQLite3)
+        quorate_program(sqlite_next servers/upgrade/sqlite_next.cpp LINK quorate::serve
+            SQLite::SQLite3)
         quorate_check(upgrade_sqlite 600 "${here}/servers/upgrade/upgrade.py"
             <sqlite> <sqlite_next> <quoratectl> <upgrade_client>)
     endif()
@@ -162,16 +167,19 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_program(write_budget bench/write_budget.cpp LINK quorate::compiled)
     quorate_check(write_budget 120 <write_budget> ALONE)
 
-    quorate_program(group_server servers/groups/server.cpp LINK quorate::hosted)  # also for bench/groups.py
+    quorate_program(group_server servers/groups/server.cpp LINK quorate::hosted)
     quorate_check(group_faults 1200 "${here}/servers/groups/faults.py" <group_server>)
-    quorate_check(group_operation 1200 "${here}/servers/groups/operation.py" <shard_server> <quoratectl>)
-    quorate_check(group_recovery 600 "${here}/servers/groups/recovery.py" <shard_server> <quoratectl>)
+    quorate_check(group_operation 1200 "${here}/servers/groups/operation.py" <shard_server>
+        <quoratectl>)
+    quorate_check(group_recovery 600 "${here}/servers/groups/recovery.py" <shard_server>
+        <quoratectl>)
     quorate_check(group_repair 900 "${here}/servers/groups/repair.py" <shard_server> <quoratectl>)
     quorate_check(group_leaders 600 "${here}/servers/groups/leaders.py" <shard_server> <quoratectl>)
     quorate_program(group_client servers/groups/client.cpp LINK quorate::client)
     quorate_check(group_catalog 900 "${here}/servers/groups/catalog.py"
         <shard_server> <quoratectl> <group_client>)
-    quorate_check(serve_groups 600 "${here}/servers/groups/served.py" <shard_server> <quoratectl> <inspect>)
+    quorate_check(serve_groups 600 "${here}/servers/groups/served.py" <shard_server> <quoratectl>
+        <inspect>)
     quorate_check(large_store 900 "${here}/servers/groups/large_store.py"
         <large_store> <large_store_client> <quoratectl>)
     quorate_check(group_small_states 600 "${here}/servers/groups/small_states.py" <group_server>)
@@ -180,9 +188,11 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(witness 600 "${here}/servers/witness/run"
         <quorate_witness> <stock> <stock_client> <quoratectl> <kv>)
     foreach(kind kubernetes compose)
-        quorate_check(deployment_${kind} 600 "${here}/servers/deployment/run" ${kind} <stock> <quoratectl>)
+        quorate_check(deployment_${kind} 600 "${here}/servers/deployment/run" ${kind} <stock>
+            <quoratectl>)
     endforeach()
-    quorate_check(autopilot 600 "${here}/servers/autopilot/run" <stock> <kv> <quorate_witness> <quoratectl>)
+    quorate_check(autopilot 600 "${here}/servers/autopilot/run" <stock> <kv> <quorate_witness>
+        <quoratectl>)
 
     quorate_program(apple_calls platforms/apple_calls.cpp WITHOUT_BASE)
     quorate_check(apple_calls 30 <apple_calls>)
@@ -257,14 +267,15 @@ quorate_program(fuzz_record fuzz/record.cpp EXCLUDE_FROM_ALL LINK quorate::servi
 quorate_program(json_samples servers/json_schema EXCLUDE_FROM_ALL LINK quorate::service)
 quorate_program(kill_leader platforms/kill_leader.cpp EXCLUDE_FROM_ALL LINK quorate::compiled)
 target_compile_definitions(kill_leader PRIVATE BOOST_PROCESS_USE_STD_FS)
-quorate_program(leased_server servers/witness/leased_server.cpp EXCLUDE_FROM_ALL LINK quorate::service)
+quorate_program(leased_server servers/witness/leased_server.cpp EXCLUDE_FROM_ALL LINK
+    quorate::service)
 quorate_program(locks_guard servers/locks/guard.cpp EXCLUDE_FROM_ALL LINK quorate::client)
 quorate_program(newer_shard_server servers/groups/newer_server.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
     LINK quorate::serve_groups)
 quorate_program(serve_groups_sample servers/groups/sample.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
     LINK quorate::serve_groups_tls)
-quorate_program(separate_host_server servers/groups/separate_server.cpp EXCLUDE_FROM_ALL WITHOUT_BASE
-    LINK quorate::hosted quorate::service)
+quorate_program(separate_host_server servers/groups/separate_server.cpp EXCLUDE_FROM_ALL
+    WITHOUT_BASE LINK quorate::hosted quorate::service)
 quorate_program(openapi_server servers/openapi EXCLUDE_FROM_ALL LINK quorate::serve)
 quorate_program(spec_cores spec/cores.cpp EXCLUDE_FROM_ALL)
 quorate_program(spec_nodes spec/nodes.cpp EXCLUDE_FROM_ALL ${simulating} LINK quorate_sim)

@@ -5,9 +5,9 @@
 //
 //     bench_deadlines ID DIRECTORY ADDRESS,ADDRESS,... timed|untimed|host
 //
-// Like test/servers/groups/server.cpp, it prints a line when it is open, and then answers each line of its
-// input with a line of JSON. `server::run` has the commands. Instants are nanoseconds of the steady
-// clock, which all processes share.
+// Like test/servers/groups/server.cpp, it prints a line when it is open, and then answers each line
+// of its input with a line of JSON. `server::run` has the commands. Instants are nanoseconds of the
+// steady clock, which all processes share.
 #include <algorithm>
 #include <array>
 #include <atomic>

@@ -16,10 +16,10 @@
 #include <fuzz/lone_core_laws.hpp>
 #include <fuzz/require.hpp>
 #include <fuzz/small_message.hpp>
-#include <protocol/laws/changes.hpp>
-#include <protocol/laws/cores.hpp>
 #include <map>
 #include <optional>
+#include <protocol/laws/changes.hpp>
+#include <protocol/laws/cores.hpp>
 #include <quorate/core/raft.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>

@@ -8,10 +8,10 @@
 #include <cstdint>
 #include <fuzz/lone_core_disk.hpp>
 #include <fuzz/require.hpp>
-#include <protocol/laws/commits.hpp>
-#include <protocol/laws/cores.hpp>
 #include <map>
 #include <optional>
+#include <protocol/laws/commits.hpp>
+#include <protocol/laws/cores.hpp>
 #include <quorate/core/electors.hpp>
 #include <quorate/core/raft.hpp>
 #include <quorate/testing/laws/leaders.hpp>

@@ -52,12 +52,13 @@ endfunction()
 # that instantiates no further engine.
 set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.cpp
     sim/steady_load.cpp sim/store.cpp sim/uncommitted_admission.cpp sim/catalog.cpp)
-set(nodes library/node/changed_types.cpp library/node/comparing.cpp library/node/instantiation.cpp library/node/leader_wait.cpp
-    library/node/levels.cpp library/node/machine_settings.cpp library/node/offices.cpp library/node/reading.cpp library/node/releases.cpp
-    library/node/time.cpp library/node/time_firing.cpp library/node/time_limits.cpp library/node/time_states.cpp
-    library/node/time_upgrade.cpp library/node/watching.cpp)
-set(sockets library/net/dead_ways.cpp library/net/http_port.cpp library/net/names.cpp library/net/tcp.cpp
-    unit/service/admin/answer_json.cpp unit/service/admin/routes.cpp
+set(nodes library/node/changed_types.cpp library/node/comparing.cpp library/node/instantiation.cpp
+    library/node/leader_wait.cpp library/node/levels.cpp library/node/machine_settings.cpp
+    library/node/offices.cpp library/node/reading.cpp library/node/releases.cpp
+    library/node/time.cpp library/node/time_firing.cpp library/node/time_limits.cpp
+    library/node/time_states.cpp library/node/time_upgrade.cpp library/node/watching.cpp)
+set(sockets library/net/dead_ways.cpp library/net/http_port.cpp library/net/names.cpp
+    library/net/tcp.cpp unit/service/admin/answer_json.cpp unit/service/admin/routes.cpp
     unit/service/http/conversation.cpp unit/service/http/eviction.cpp unit/service/port/access.cpp
     unit/service/port/exposure.cpp unit/service/text/escape.cpp unit/service/machine/routes.cpp
     unit/service/machine/table_of.cpp unit/service/machine/watch_desk.cpp
@@ -97,6 +98,7 @@ target_link_libraries(noticing PRIVATE ${CMAKE_DL_LIBS})
 
 # What finds bugs by itself, and tests that it does.
 set(random_nodes sim/random.cpp mutants/simulator.cpp)
-set(random_cores protocol/cores/random.cpp mutants/small_scopes.cpp mutants/search.cpp mutants/crash_kit.cpp)
+set(random_cores protocol/cores/random.cpp mutants/small_scopes.cpp mutants/search.cpp
+    mutants/crash_kit.cpp)
 with_bugs_by_group(searching random_nodes random_cores)
 target_compile_options(searching PRIVATE -O1)

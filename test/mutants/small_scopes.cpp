@@ -7,10 +7,10 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdlib>
 #include <iostream>
+#include <protocol/search/scopes.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
-#include <protocol/search/scopes.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(mutants_small_scopes)

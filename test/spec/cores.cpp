@@ -6,7 +6,8 @@
 // Three to nine nodes, some of them witnesses, meet lost, repeated and reordered messages,
 // partitions, crashes, damaged logs and lost disks. Meanwhile they write, read, take snapshots and
 // change between random quorum systems. Odd seeds use sequential terms, and even ones distinct
-// terms. The laws of test/protocol/model are switched off, so that only the specification judges a run.
+// terms. The laws of test/protocol/model are switched off, so that only the specification judges a
+// run.
 
 #include <algorithm>
 #include <cstddef>
@@ -14,8 +15,8 @@
 #include <exception>
 #include <map>
 #include <memory>
-#include <protocol/model/driver.hpp>
 #include <optional>
+#include <protocol/model/driver.hpp>
 #include <quorate/sim/random.hpp>
 #include <spec/trace.hpp>
 #include <string>

@@ -9,7 +9,8 @@
 
 namespace quorate_test {
 
-/// A state machine without a mistake, for programs in test/compile/must_not_compile that make another one.
+/// A state machine without a mistake, for programs in test/compile/must_not_compile that make
+/// another one.
 struct counter {
     using command = std::int64_t;
     using result = std::int64_t;

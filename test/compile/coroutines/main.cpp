@@ -5,8 +5,8 @@
 // copies: `co_await node.async_propose(put{text}, token)` frees the text twice, also without
 // quorate, and so does a query with captures. Of `x ? co_await a : co_await b` it destroys the
 // value twice. Here are the forms that are right all the same, and then these two, as the documents
-// have them; test/compile/coroutines/run runs them with ASan. The operations take and keep what they are
-// given as those of a node do.
+// have them; test/compile/coroutines/run runs them with ASan. The operations take and keep what
+// they are given as those of a node do.
 #include <boost/asio/async_result.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>

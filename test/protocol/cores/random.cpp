@@ -6,11 +6,11 @@
 #include <cstdlib>
 #include <protocol/model/outage.hpp>
 #include <protocol/model/world.hpp>
+#include <protocol/scripts/expectations.hpp>
 #include <quorate/core/raft.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
-#include <protocol/scripts/expectations.hpp>
 #include <set>
 #include <string>
 #include <support/any_system.hpp>
@@ -22,10 +22,10 @@ BOOST_AUTO_TEST_SUITE(cores_random)
 
 // Three or five bare cores under random delivery, loss, duplication, reordering, partial syncs,
 // crashes, restarts, reads and transfers, and in some runs snapshots and changes of the membership:
-// the laws (test/protocol/model/judge.hpp) are checked after every input of every core. Then faults stop,
-// and one leader must appear, commit, and stay. A copy of the cluster must also recover without a
-// set of nodes that its configuration tolerates; QUORATE_LONG=1 tries every such set. Replay one
-// seed with QUORATE_SEED=n; try more of them with QUORATE_CORE_SEEDS=n.
+// the laws (test/protocol/model/judge.hpp) are checked after every input of every core. Then faults
+// stop, and one leader must appear, commit, and stay. A copy of the cluster must also recover
+// without a set of nodes that its configuration tolerates; QUORATE_LONG=1 tries every such set.
+// Replay one seed with QUORATE_SEED=n; try more of them with QUORATE_CORE_SEEDS=n.
 //
 // With witnesses, the cluster must also become protected, and then survive the death of a member
 // while writes are in flight.

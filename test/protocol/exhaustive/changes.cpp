@@ -9,8 +9,8 @@
 
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/term_policy.hpp>
 #include <protocol/search/change_scopes.hpp>
+#include <quorate/term_policy.hpp>
 #include <support/lawful_rules.hpp>
 #include <support/seeds.hpp>
 #include <vector>

@@ -11,10 +11,10 @@
 #include <cstdint>
 #include <cstdlib>
 #include <iostream>
+#include <protocol/search/change_scopes.hpp>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
-#include <protocol/search/change_scopes.hpp>
 #include <support/lawful_rules.hpp>
 #include <support/seeds.hpp>
 #include <vector>

@@ -6,10 +6,10 @@
 // and gigabytes.
 
 #include <boost/test/unit_test.hpp>
+#include <protocol/search/scopes.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/sets.hpp>
 #include <quorate/term_policy.hpp>
-#include <protocol/search/scopes.hpp>
 #include <support/seeds.hpp>
 
 BOOST_AUTO_TEST_SUITE(exhaustive_cores)

@@ -12,11 +12,11 @@
 #include <fstream>
 #include <iostream>
 #include <iterator>
+#include <protocol/scripts/script.hpp>
+#include <protocol/search/scopes.hpp>
 #include <quorate/quorums/intersection.hpp>
 #include <quorate/quorums/sets.hpp>
 #include <quorate/term_policy.hpp>
-#include <protocol/scripts/script.hpp>
-#include <protocol/search/scopes.hpp>
 #include <string>
 #include <vector>
 

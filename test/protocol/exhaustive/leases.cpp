@@ -8,11 +8,11 @@
 
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <protocol/search/scopes.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/sets.hpp>
 #include <quorate/term_policy.hpp>
-#include <protocol/search/scopes.hpp>
 #include <support/seeds.hpp>
 #include <utility>
 #include <vector>

@@ -7,9 +7,9 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
+#include <protocol/search/scopes.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
-#include <protocol/search/scopes.hpp>
 #include <string>
 #include <vector>
 

@@ -7,10 +7,10 @@
 
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
+#include <protocol/search/scopes.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
-#include <protocol/search/scopes.hpp>
 #include <utility>
 #include <vector>
 

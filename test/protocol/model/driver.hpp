@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <protocol/laws/cores.hpp>
 #include <memory>
-#include <protocol/model/judge.hpp>
 #include <optional>
+#include <protocol/laws/cores.hpp>
+#include <protocol/model/judge.hpp>
 #include <quorate/membership/survival.hpp>
 #include <utility>
 #include <variant>

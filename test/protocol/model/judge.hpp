@@ -7,12 +7,12 @@
 #include <boost/container/small_vector.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <protocol/laws/changes.hpp>
 #include <protocol/laws/commits.hpp>
 #include <protocol/laws/cores.hpp>
 #include <protocol/laws/snapshots.hpp>
 #include <protocol/laws/witnesses.hpp>
-#include <map>
 #include <protocol/model/error.hpp>
 #include <protocol/model/node.hpp>
 #include <quorate/membership/configuration_text.hpp>

@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <protocol/model/disk.hpp>
 #include <protocol/model/printing.hpp>
-#include <optional>
 #include <quorate/core/raft.hpp>
 #include <support/any_system.hpp>
 #include <utility>

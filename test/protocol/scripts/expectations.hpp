@@ -4,8 +4,8 @@
 #define QUORATE_TEST_SCRIPTS_EXPECTATIONS_HPP
 
 #include <algorithm>
-#include <quorate/membership/configuration_text.hpp>
 #include <protocol/scripts/selection.hpp>
+#include <quorate/membership/configuration_text.hpp>
 
 /// `expect ...`: what a scenario claims. Unlike a trace it is not rewritten by --rewrite, so the
 /// point of a scenario survives a careless regeneration.

@@ -13,12 +13,12 @@
 #include <filesystem>
 #include <fstream>
 #include <iostream>
+#include <protocol/scripts/commands.hpp>
+#include <protocol/scripts/script.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/sets.hpp>
 #include <quorate/term_policy.hpp>
-#include <protocol/scripts/commands.hpp>
-#include <protocol/scripts/script.hpp>
 #include <support/any_system.hpp>
 #include <support/own_quorums.hpp>
 #include <variant>

@@ -7,13 +7,13 @@
 #include <bit>
 #include <cstddef>
 #include <cstdint>
-#include <protocol/model/node.hpp>
 #include <optional>
+#include <protocol/model/node.hpp>
+#include <protocol/scripts/script.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/sets.hpp>
 #include <quorate/term_policy.hpp>
-#include <protocol/scripts/script.hpp>
 #include <string>
 #include <string_view>
 #include <support/any_system.hpp>

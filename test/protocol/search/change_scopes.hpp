@@ -10,10 +10,10 @@
 #include <cstdint>
 #include <iostream>
 #include <optional>
+#include <protocol/search/scopes.hpp>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/term_policy.hpp>
 #include <random>
-#include <protocol/search/scopes.hpp>
 #include <set>
 #include <support/lawful_rules.hpp>
 #include <support/seeds.hpp>

@@ -8,8 +8,8 @@
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstddef>
 #include <deque>
-#include <quorate/options.hpp>
 #include <protocol/search/parts.hpp>
+#include <quorate/options.hpp>
 #include <string>
 #include <tuple>
 #include <type_traits>

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <protocol/model/outage.hpp>
 #include <optional>
+#include <protocol/model/outage.hpp>
 #include <protocol/scripts/expectations.hpp>
 #include <protocol/scripts/steps.hpp>
 #include <protocol/search/digest_set.hpp>

@@ -12,11 +12,11 @@
 #include <iomanip>
 #include <iostream>
 #include <optional>
+#include <protocol/search/search.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/sets.hpp>
 #include <ranges>
-#include <protocol/search/search.hpp>
 #include <string>
 #include <support/own_quorums.hpp>
 #include <utility>

@@ -4,8 +4,8 @@
 #define QUORATE_TEST_SEARCH_STALENESS_HPP
 
 #include <optional>
-#include <quorate/message.hpp>
 #include <protocol/search/digest.hpp>
+#include <quorate/message.hpp>
 #include <variant>
 
 namespace search {

@@ -13,8 +13,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <servers/kv/servers.hpp>
 #include <quorate/client.hpp>
+#include <servers/kv/servers.hpp>
 #include <string>
 #include <support/http_caller.hpp>
 #include <support/order_book.hpp>

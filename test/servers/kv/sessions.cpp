@@ -164,8 +164,8 @@ BOOST_AUTO_TEST_CASE(session_py_calls_no_write_refused_that_may_have_been_execut
     cluster nodes{1};
     nodes.start_all();
     for (auto const& python : pythons_with_redis(nodes)) {
-        auto const end =
-            run(nodes, with(python, {QUORATE_TEST_DIR "/servers/kv/lost_replies.py", ports(nodes)}));
+        auto const end = run(
+            nodes, with(python, {QUORATE_TEST_DIR "/servers/kv/lost_replies.py", ports(nodes)}));
         BOOST_TEST(end.code == 0, end.text);
     }
 }

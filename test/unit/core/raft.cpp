@@ -1,8 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// What the scripts of test/protocol/scripts cannot say, because their world answers every load at once and
-// never restarts a cluster of one in a hurry.
+// What the scripts of test/protocol/scripts cannot say, because their world answers every load at
+// once and never restarts a cluster of one in a hurry.
 
 #include <algorithm>
 #include <array>

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <protocol/laws/changes.hpp>
 #include <optional>
+#include <protocol/laws/changes.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/types.hpp>

@@ -1,8 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <protocol/laws/cores.hpp>
 #include <optional>
+#include <protocol/laws/cores.hpp>
 #include <quorate/core/effects.hpp>
 #include <quorate/message.hpp>
 #include <string>
