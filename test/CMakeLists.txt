@@ -143,16 +143,6 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
         quorate_check(upgrade_sqlite 600 "${here}/servers/upgrade/upgrade.py"
             <sqlite> <sqlite_next> <quoratectl> <upgrade_client>)
     endif()
-    foreach(page 2dab5b9/membership_howto 7067f30f/backup_howto 7067f30f/monitoring
-            7067f30f/tls_howto)
-        cmake_path(GET page FILENAME name)
-        quorate_check(released_${name} 150 "${here}/released/commands" "${here}/released/${page}.md"
-            <kv> <kv_ctl> <kv_client>)
-    endforeach()
-    quorate_check(released_pages 600 "${here}/released/commands" 7400c5e0
-        <stock> <stock_tls> <shard_server> <live_counter> <quoratectl>)
-    quorate_check(released_data 600 "${here}/released/stored.py"
-        <stock> <shard_server> <quoratectl>)
 
     # Two units include quorate.hpp, so a definition that is not inline does not link.
     quorate_program(link compile/link WITHOUT_BASE LINK $<LINK_ONLY:quorate::compiled>)
@@ -224,16 +214,7 @@ if(TEST counter_second)  # the second run opens the data of the first
     set_tests_properties(counter_second PROPERTIES DEPENDS counter_first)
 endif()
 
-# The examples of the first release compile and run unchanged.
-function(released name says)
-    quorate_program(released_${name} released/2dab5b9/${name}.cpp ${ARGN})
-    target_compile_options(released_${name} PRIVATE -Wno-deprecated-declarations)
-    quorate_check(released_${name} 60 <released_${name}> SAYS "${says}"
-        ENVIRONMENT "TMPDIR=${CMAKE_CURRENT_BINARY_DIR}")
-endfunction()
-released(counter "read back: [0-9]+" LINK quorate::compiled)
-released(grow "added 7: [^\n]*, now 12")
-released(own_quorum "now 5")
+include(released/tests.cmake)
 
 # --- test/run --rest: searches, compiled by g++ with optimization ---------------------------------
 quorate_stage(optimized)
