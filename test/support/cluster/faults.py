@@ -1,0 +1,100 @@
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Pauses, crash loops, blocked ports and small disks. relay.py has delays and cut directions."""
+import contextlib
+import os
+import pathlib
+import shutil
+import signal
+import subprocess
+import sys
+from collections.abc import Iterator
+
+from .load import Load
+from .ports import endpoint
+from .processes import Process, run
+from .server import Server
+
+ISOLATED = "QUORATE_TEST_ISOLATED"
+
+
+@contextlib.contextmanager
+def paused(*processes: Process) -> Iterator[None]:
+    for process in processes:
+        process.pause()
+    try:
+        yield
+    finally:
+        for process in processes:
+            process.resume()
+
+
+def crash_loop(server: Server, uptime: float = 0.2) -> Load:
+    """Kills and restarts a running server whenever it has been open for `uptime` seconds. The
+    outcome of each round is "crashed". The server runs when the load has ended."""
+    def crash() -> str:
+        server.stop(signal.SIGKILL)
+        server.start().await_open()
+        return "crashed"
+    return Load([crash], uptime)
+
+
+def is_isolated() -> bool:
+    return os.environ.get(ISOLATED) == str(os.getpid())
+
+
+def isolate() -> bool:
+    """Starts the script again in its own network and mount namespaces, which vanish with it. So
+    call this first. Returns False if that needs root on this system."""
+    if is_isolated():
+        return True
+    os.environ["PATH"] += ":/usr/sbin:/sbin"
+    enter = ["unshare", "-nm" if os.geteuid() == 0 else "-rnm",
+             "sh", "-c", 'ip link set lo up && exec "$@"', "sh"]
+    if not shutil.which("unshare") or subprocess.call([*enter, "true"], stderr=subprocess.DEVNULL):
+        return False
+    sys.stdout.flush()
+    os.environ[ISOLATED] = str(os.getpid())
+    os.execvp("unshare", [*enter, sys.executable, *sys.orig_argv[1:]])
+
+
+@contextlib.contextmanager
+def blocked_port(address: str) -> Iterator[None]:
+    """A one-way partition, as by a wrong firewall rule: drops the packets to this port, while its
+    server can still connect to others."""
+    assert is_isolated(), "call isolate() first"
+    if run("ip", "rule", "list").startswith("0:"):  # this rule would deliver the packets first
+        run(*"ip rule add pref 100 lookup local".split())
+        run(*"ip rule del pref 0".split())
+    rule = f"pref 10 ipproto tcp dport {endpoint(address)[1]} blackhole".split()
+    run("ip", "rule", "add", *rule)
+    try:
+        yield
+    finally:
+        run("ip", "rule", "del", *rule)
+
+
+class SmallDisk:
+    """Puts the directory of a server that has not started yet on its own file system in memory."""
+
+    def __init__(self, server: Server, mib: int) -> None:
+        assert is_isolated(), "call isolate() first"
+        self.path = pathlib.Path(f"{server.dir}.disk")
+        self.path.mkdir()
+        run("mount", "-t", "tmpfs", "-o", f"size={mib}m", "tmpfs", self.path)
+        server.dir = self.path / "data"
+
+    def resize(self, mib: int) -> None:
+        run("mount", "--options-mode=ignore", "-o", f"remount,size={mib}m", self.path)
+
+    @contextlib.contextmanager
+    def filled(self, free_mib: int) -> Iterator[None]:
+        """Another file takes all space but this."""
+        filler = self.path / "filler"
+        with filler.open("wb") as file:
+            size = shutil.disk_usage(self.path).free - (free_mib << 20)
+            os.posix_fallocate(file.fileno(), 0, size)
+        try:
+            yield
+        finally:
+            filler.unlink()

@@ -1,0 +1,61 @@
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Runs the commands of a page of the manual."""
+import contextlib
+import os
+import pathlib
+import re
+import subprocess
+from collections.abc import Iterable, Mapping
+
+from .checks import PATIENCE
+from .ports import reserve_port
+from .processes import Scope
+
+ROOT = pathlib.Path(__file__).resolve().parents[3]
+
+
+def blocks_of(page: str | pathlib.Path, test: str) -> list[str]:
+    """The code blocks after `<!-- run by TEST -->`. Both paths are relative to the repository."""
+    pattern = rf"(?s)<!-- run by {re.escape(test)} -->\n```\w+\n(.*?)```"
+    blocks = re.findall(pattern, (ROOT / page).read_text())
+    assert blocks, f"{page} has no block that is run by {test}"
+    return blocks
+
+
+def with_reserved_ports(text: str, ports: dict[str, int] | None = None) -> str:
+    """Replaces the ports of the manual, which are 7001 to 7999. Texts that share the dictionary
+    get the same replacements."""
+    chosen = {} if ports is None else ports
+
+    def replace(found: re.Match[str]) -> str:
+        if found[0] not in chosen:
+            chosen[found[0]] = reserve_port()
+        return str(chosen[found[0]])
+    return re.sub(r"\b7(?!000)\d{3}\b", replace, text)
+
+
+def run_script(script: str, programs: Iterable[str | pathlib.Path] = (),
+               files: Mapping[str, str] | None = None, seconds: float = 2 * PATIENCE) -> str:
+    """Runs shell commands in a new folder, and then ends what they have started. They must succeed.
+    Returns what they have printed.
+
+    The programs are in PATH and in build/demo/bin. `files` maps further paths to their text."""
+    with contextlib.closing(Scope()) as scope:
+        folder, output = scope.folder / "work", scope.folder / "output"
+        binaries = folder / "build/demo/bin"
+        binaries.mkdir(parents=True)
+        for program in programs:
+            (binaries / os.path.basename(program)).symlink_to(os.path.abspath(program))
+        for name, text in (files or {}).items():
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (folder / name).write_text(text)
+        environment = {"PATH": f"{binaries}:{os.environ['PATH']}", "TMPDIR": str(folder)}
+        with output.open("wb") as file, contextlib.suppress(subprocess.TimeoutExpired):
+            shell = scope.spawn("bash", "-ec", script, cwd=folder, stdout=file, stderr=file,
+                                env=os.environ | environment)
+            shell.wait(seconds)
+        printed = output.read_text(errors="replace")
+        assert shell.returncode is not None, f"not finished within {seconds} s:\n{printed}"
+        assert shell.returncode == 0, f"exit code {shell.returncode}:\n{printed}"
+        return printed
