@@ -12,6 +12,7 @@
 #include <cstdio>
 #include <fstream>
 #include <iostream>
+#include <limits>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/own_process.hpp>
 #include <quorate/service/text/odd_characters.hpp>
@@ -35,7 +36,7 @@ constexpr char const* usage =
 Usage: kv_client write  --nodes A,B,... --log FILE [--prefix TEXT] [--rate N] [--window N]
                         [--seconds N]
        kv_client verify --nodes A,B,... --log FILE [--seconds N]
-       kv_client ports N
+       kv_client ports N [--hold]
 
 write   sets the keys PREFIX:1, PREFIX:2, ... until SIGTERM, or until --seconds have passed. It
         sends --rate writes a second, with at most --window in flight, and switches to the next
@@ -45,7 +46,8 @@ write   sets the keys PREFIX:1, PREFIX:2, ... until SIGTERM, or until --seconds 
 verify  reads every key of FILE at every node, and waits up to --seconds for an unavailable node.
         It fails if an acknowledged write is missing or different, or if a write of unknown
         outcome is present at one node but missing at a node that is read later.
-ports   prints N free ports.
+ports   prints N free ports. With --hold, it then reserves them until its input ends. On Linux,
+        servers can listen there meanwhile.
 
 Options of write and verify:
   --user NAME     log in as NAME with the password in $REDISCLI_AUTH
@@ -62,6 +64,7 @@ struct options {
     // write: for how long, 0 is until SIGTERM; verify: how long it waits for a node that is not
     // available.
     std::uint64_t seconds = 0;
+    bool holds_ports = false;
 };
 
 volatile std::sig_atomic_t stop_requested = 0;
@@ -92,6 +95,7 @@ quorate::service::flag_table flags_of(options& o) {
     t.add({"--rate", "N", "", bounded_into(o.rate, 1)});
     t.add({"--window", "N", "", bounded_into(o.window, 1)});
     t.add({"--seconds", "N", "", bounded_into(o.seconds, 0)});
+    t.add({"--hold", "", "", quorate::service::assign_to(o.holds_ports, true)});
     t.add_words(o.words);
     return t;
 }
@@ -283,7 +287,10 @@ int main(int argc, char** argv) {
         auto const count = quorate::service::parse_digits(words.back()).value_or(0);
         if (words.size() != 2 || count == 0 || count > 100)
             return fail("ports needs a number from 1 to 100");
-        for (auto const port : kv_client::free_ports{count}) std::cout << port << '\n';
+        kv_client::free_ports const ports{count};
+        for (auto const port : ports) std::cout << port << '\n';
+        std::cout.flush();
+        if (o.holds_ports) std::cin.ignore(std::numeric_limits<std::streamsize>::max());
         return 0;
     }
     if (words.size() != 1 || (words[0] != "write" && words[0] != "verify"))

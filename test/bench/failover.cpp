@@ -14,7 +14,6 @@
 #include <array>
 #include <atomic>
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <boost/asio/use_future.hpp>
 #include <charconv>
@@ -33,6 +32,7 @@
 #include <string>
 #include <string_view>
 #include <support/counter.hpp>
+#include <support/reserved_address.hpp>
 #include <thread>
 #include <vector>
 
@@ -117,16 +117,8 @@ enum class order : char { write, hold_heap, free_heap, start_load, stop_load };
 class cluster {
 public:
     explicit cluster(settings const& s) : settings_{s} {
-        {
-            asio::io_context context;
-            std::vector<asio::ip::tcp::acceptor> free;
-            for (std::uint64_t id = 1; id <= 3; ++id) {
-                free.emplace_back(context,
-                                  asio::ip::tcp::endpoint{asio::ip::address_v4::loopback(), 0});
-                auto const port = free.back().local_endpoint().port();
-                members_.push_back({{id}, "127.0.0.1:" + std::to_string(port)});
-            }
-        }
+        for (std::uint64_t id = 1; id <= 3; ++id)
+            members_.push_back({{id}, quorate_test::reserved_address()});
         for (std::uint64_t id = 1; id <= 3; ++id) start(id);
     }
     cluster(cluster const&) = delete;

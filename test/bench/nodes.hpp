@@ -32,6 +32,7 @@
 #include <quorate/transports/in_process.hpp>
 #include <span>
 #include <string>
+#include <support/reserved_address.hpp>
 #include <thread>
 #include <type_traits>
 #include <utility>
@@ -214,16 +215,9 @@ private:
     std::uint64_t starts_ = 0;
 };
 
-/// Addresses on loopback that were free a moment ago.
 inline std::vector<std::string> free_addresses(int count) {
-    std::vector<std::string> addresses;
-    boost::asio::io_context context;
-    std::deque<boost::asio::ip::tcp::acceptor> held;
-    for (int i = 0; i < count; ++i) {
-        auto& a = held.emplace_back(
-            context, boost::asio::ip::tcp::endpoint{boost::asio::ip::address_v4::loopback(), 0});
-        addresses.push_back("127.0.0.1:" + std::to_string(a.local_endpoint().port()));
-    }
+    std::vector<std::string> addresses(static_cast<std::size_t>(count));
+    for (auto& address : addresses) address = quorate_test::reserved_address();
     return addresses;
 }
 

@@ -14,7 +14,6 @@
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/detached.hpp>
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/thread_pool.hpp>
@@ -34,6 +33,7 @@
 #include <set>
 #include <stdexcept>
 #include <string>
+#include <support/reserved_address.hpp>
 #include <support/temporary_directory.hpp>
 #include <thread>
 #include <vector>
@@ -140,13 +140,7 @@ class cluster {
 public:
     /// The words that start this program.
     explicit cluster(std::vector<std::string> program) : program_{std::move(program)} {
-        asio::io_context context;
-        std::vector<asio::ip::tcp::acceptor> taken;  // all at once, or two could be the same
-        for (auto& address : addresses_) {
-            taken.emplace_back(context,
-                               asio::ip::tcp::endpoint{asio::ip::address_v4::loopback(), 0});
-            address = "127.0.0.1:" + std::to_string(taken.back().local_endpoint().port());
-        }
+        for (auto& address : addresses_) address = quorate_test::reserved_address();
     }
     cluster(cluster const&) = delete;
     cluster& operator=(cluster const&) = delete;

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <quorate/backups/take.hpp>
 #include <stdexcept>
+#include <support/reserved_address.hpp>
 #include "fleet.hpp"
 
 BOOST_FIXTURE_TEST_SUITE(host_groups, host_test::fleet<>)
@@ -207,11 +208,13 @@ BOOST_AUTO_TEST_CASE(writes_that_wait_for_a_leader_do_not_starve_other_groups) {
 }
 
 BOOST_AUTO_TEST_CASE(a_host_that_returns_without_its_disk_leaves_its_groups_degraded) {
+    configure = [address = quorate_test::reserved_address()](auto& o) {
+        if (o.id == node_id{3}) o.transport.listen = address;
+    };
     open_all(3);
     BOOST_REQUIRE(!create(1, {7}, members()));
     BOOST_REQUIRE(write(3, {7}, 1) && !stop(3));
     std::filesystem::remove_all(directory_of(3));
-    configure = [address = at(3).local_address()](auto& o) { o.transport.listen = address; };
     BOOST_REQUIRE(!open(3));
     host_status status;
     BOOST_REQUIRE(eventually([&] { return (status = at(1).status()).degraded == 1; }));

@@ -14,6 +14,7 @@
 #include <quorate/transports/tcp.hpp>
 #include <string>
 #include <support/random_messages.hpp>
+#include <support/reserved_address.hpp>
 #include <thread>
 #include <utility>
 #include <vector>
@@ -143,8 +144,8 @@ BOOST_AUTO_TEST_CASE(a_peer_that_restarts_is_lost_and_found_again) {
     io_context ctx;
     station a{ctx, identity(1)};
     std::optional<station> b;
-    b.emplace(ctx, identity(2));
-    auto const at = b->at();
+    auto const at = quorate_test::reserved_address();
+    b.emplace(ctx, identity(2), quick(at));
     a.end.connect({2}, at);
     b->end.connect({1}, a.at());
     BOOST_REQUIRE(exchange(ctx, a, *b, 1, 2));
@@ -166,11 +167,7 @@ BOOST_AUTO_TEST_CASE(a_peer_that_restarts_is_lost_and_found_again) {
 BOOST_AUTO_TEST_CASE(a_peer_that_starts_late_is_found_and_the_reason_is_told_until_then) {
     io_context ctx;
     station a{ctx, identity(1)};
-    std::string at;
-    {
-        station reserve{ctx, identity(2)};
-        at = reserve.at();
-    }
+    auto const at = quorate_test::reserved_address();
     a.end.connect({2}, at);
     run_until(ctx, [&] { return !a.seen.refused.empty(); });
     BOOST_TEST((a.seen.refused.at(0).code == errc::node_not_found));

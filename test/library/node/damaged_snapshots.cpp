@@ -10,6 +10,7 @@
 #include <quorate/backups/take.hpp>
 #include <quorate/snapshot_stores/read_all.hpp>
 #include <string>
+#include <support/reserved_address.hpp>
 #include <utility>
 #include <vector>
 #include "three_nodes.hpp"
@@ -24,7 +25,10 @@ namespace fs = std::filesystem;
 namespace {
 
 struct with_snapshots : three_nodes {
-    with_snapshots() { start(); }
+    with_snapshots() {
+        ports = {"127.0.0.1:0", quorate_test::reserved_address()};  // node 2 restarts
+        start();
+    }
     void write(std::int64_t delta) {
         bool done = false;
         nodes[0]->async_propose(delta, [&](error_code ec, std::int64_t) { done = !ec; });
@@ -105,12 +109,10 @@ BOOST_FIXTURE_TEST_CASE(the_log_is_not_cut_behind_a_damaged_snapshot, with_snaps
 BOOST_FIXTURE_TEST_CASE(damage_that_a_start_finds_is_mended_by_it, with_snapshots) {
     write(7);
     BOOST_REQUIRE((backed_up() == 7));
-    auto const address = nodes[1]->local_address();
     bool is_closed = false;
     nodes[1]->async_stop([&](error_code) { is_closed = true; });
     BOOST_REQUIRE(run_until([&] { return is_closed; }));
     damage();
-    ports = {"127.0.0.1:0", address, "127.0.0.1:0"};
     make(2);
     std::swap(nodes[1], nodes.back());
     nodes.pop_back();
