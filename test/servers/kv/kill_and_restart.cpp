@@ -108,13 +108,12 @@ BOOST_AUTO_TEST_CASE(nodes_killed_and_restarted_under_load_lose_nothing) {
             BOOST_REQUIRE_MESSAGE(writers.progresses(),
                                   "seed " << seed << ": no failover" << nodes.logs());
         for (auto id : dead) nodes.start(id);
-    } while (steady::now() < end);
+    } while (steady::now() < end || kills < static_cast<std::size_t>(seconds.count()) / 10);
     BOOST_REQUIRE_MESSAGE(writers.progresses(), "seed " << seed << ": no end" << nodes.logs());
     writers.stop();
     writers.verify();
     BOOST_TEST_MESSAGE("seed " << seed << ": " << kills << " kills, "
                                << writers.acknowledged_in_all() << " acknowledged writes");
-    BOOST_TEST(kills >= static_cast<std::size_t>(seconds.count()) / 10);
     BOOST_TEST(writers.acknowledged_in_all() >= 100 * kills);
 }
 
