@@ -26,7 +26,8 @@ class Quorate(ConanFile):
 
     def set_version(self):
         text = (self._sources() / "include/quorate/version.hpp").read_text()
-        self.version = re.search('VERSION_STRING "(.*)"', text)[1]
+        # --version gives these headers the reference that an older conanfile.txt requires.
+        self.version = self.version or re.search('VERSION_STRING "(.*)"', text)[1]
 
     def export_sources(self):
         for pattern in "include/*.hpp", "LICENSE", ENGINES:
