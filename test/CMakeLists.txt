@@ -49,23 +49,20 @@ if(QUORATE_TESTS_BY_FOLDER)  # the simulated engines share most of their code
 endif()
 
 # --- test/run: compiled by clang, without optimization --------------------------------------------
-# The largest suites come first, so that no large unit is left alone on one CPU at the end. ASan
-# gets whole nodes and the code that reads foreign bytes, and TSan gets the code that has threads.
+# The largest suites come first, so that no large unit is left alone on one CPU at the end. TSan
+# gets the code that has threads.
 quorate_stage(quick)
 quorate_suite(node_tests 600 library/node EXCEPT ${elsewhere} LINK quorate::service
-    ASAN library/node
     TSAN library/node/admin_server.cpp library/node/instantiation.cpp library/node/late_signal.cpp
     library/node/real.cpp
          library/node/server.cpp library/node/threaded.cpp library/node/tokens.cpp
          library/node/autopilot_threads.cpp)
 quorate_suite(unit 600 unit library/contract EXCEPT ${elsewhere} LINK ${tls} ${json}
-    ASAN unit/codecs unit/example_kv unit/example_quoratectl unit/hosting unit/json.cpp
-         unit/log_stores unit/service unit/snapshot_stores unit/transports
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
          unit/transports/in_process.cpp)
 quorate_check(error_texts 60 <unit> --run_test=driver_waiters_told_error/the_sentences_are_bounded*)
 quorate_suite(net 300 library/net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
-    ASAN library/net support/preloaded.cpp TSAN library/net support/preloaded.cpp)
+    TSAN library/net support/preloaded.cpp)
 if(WIN32)
     quorate_suite(windows 300 platforms/windows_*.cpp LINK quorate::service)
 else()  # a shell script makes the certificates
@@ -76,19 +73,18 @@ else()  # a shell script makes the certificates
         library/host/admin_server.cpp library/host/server.cpp library/host/catalog.cpp)
     quorate_suite(hosts 600 library/host EXCEPT ${replaces_new}
         LINK quorate::catalog quorate::service ${tls}
-        ASAN ${threaded} library/host/lost_groups.cpp TSAN ${threaded})
+        TSAN ${threaded})
 endif()
 quorate_program(scripts protocol/scripts/runner.cpp)
 target_compile_options(scripts PRIVATE "$<$<NOT:$<BOOL:${QUORATE_PRECOMPILE}>>:-O0;-UNDEBUG>")
 quorate_check(scripts 120 <scripts> "${here}/protocol/scripts")
-quorate_check(stock_http 900 "${here}/servers/stock/run" <stock> <quoratectl> ASAN)
+quorate_check(stock_http 900 "${here}/servers/stock/run" <stock> <quoratectl>)
 quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
 
 # --- test/run --rest: the same build, with optimized servers --------------------------------------
 quorate_stage(rest)
 
-# These tests mostly wait, so they are several entries that run side by side. With ASan, the last
-# three cost 23 echo servers, and run only in the long part `sanitizers`.
+# These tests mostly wait, so they are several entries that run side by side.
 set(clusters process_membership,process_howto,process_sessions,process_waiting_for_a_leader)
 string(APPEND clusters ,process_dead_ways,process_client_tls,process_peer_tls)
 set(limits process_client_limits,process_faults_below)
@@ -99,9 +95,9 @@ endif()
 add_library(preloaded MODULE support/preloaded.cpp)  # gives servers a faulty disk and name server
 target_link_libraries(preloaded PRIVATE quorate::quorate ${CMAKE_DL_LIBS})
 quorate_suite(process 2000 servers/kv LINK ${tls} FILTER !${clusters},${limits},${restarts}
-    STARTS kv kv_client kv_ctl kv_rocksdb quoratectl stock ${with_tls} preloaded ASAN servers/kv)
+    STARTS kv kv_client kv_ctl kv_rocksdb quoratectl stock ${with_tls} preloaded)
 quorate_check(process_clusters 2000 <process> --run_test=${clusters})
-quorate_check(process_limits 1200 <process> --run_test=${limits})
+quorate_check(process_limits 1200 LONG <process> --run_test=${limits})
 quorate_check(process_restarts 1200 <process> --run_test=${restarts})
 
 if(QUORATE_SANITIZE MATCHES "thread")  # this file needs no server
@@ -112,35 +108,36 @@ elseif(NOT WIN32)
         ${tls} STARTS kv order_server stock stock_client)
 endif()
 if(QUORATE_ROCKSDB)
-    quorate_suite(rocksdb 300 library/rocksdb unit/log_stores/rocksdb.cpp LINK quorate_rocksdb
-        ASAN library/rocksdb unit/log_stores/rocksdb.cpp)
+    quorate_suite(rocksdb 300 LONG library/rocksdb unit/log_stores/rocksdb.cpp LINK quorate_rocksdb)
 endif()
 
 if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     # Through TLS, a client cannot read why it is refused, or connect to a paused server.
-    quorate_check(process_limits_over_tls 1200 <process>
+    quorate_check(process_limits_over_tls 1200 LONG <process>
         --run_test=process_client_limits,process_redis_protocol
         --run_test=!process_client_limits/one_client_too_many*,clients_that_only_hold*,*was_idle*
         --run_test=!process_client_limits/a_pipeline_of_reports* ENVIRONMENT QUORATE_CLIENT_TLS=1)
 
     quorate_program(serve_sample servers/serve/sample.cpp WITHOUT_BASE LINK quorate::serve_tls)
-    quorate_check(serve 300 "${here}/servers/serve/run" <serve_sample> <quoratectl> <stock>)
-    quorate_check(outbox 300 "${here}/servers/serve/outbox.py" <outbox>)
+    quorate_check(serve 300 LONG "${here}/servers/serve/run" <serve_sample> <quoratectl> <stock>)
+    quorate_check(faults 300 "${here}/servers/faults/run" <stock> <quoratectl>)
+    quorate_check(outbox 300 LONG "${here}/servers/serve/outbox.py" <outbox>)
     quorate_check(autopilot_operation 300 "${here}/servers/autopilot/operate.py" <stock>
         <quoratectl>)
-    quorate_check(proxies 300 "${here}/servers/serve/proxies.py" <stock>)
-    foreach(name stock kv shard_server)
-        quorate_check(stop_${name} 300 "${here}/servers/serve/stop.py" <${name}> <quoratectl>)
-    endforeach()
+    quorate_check(proxies 300 LONG "${here}/servers/serve/proxies.py" <stock>)
+    quorate_check(stop_stock 300 "${here}/servers/serve/stop.py" <stock> <quoratectl>)
+    quorate_check(stop_kv 300 LONG "${here}/servers/serve/stop.py" <kv> <quoratectl>)
+    quorate_check(stop_shard_server 300 LONG "${here}/servers/serve/stop.py" <shard_server>
+        <quoratectl>)
     quorate_program(upgrade_client servers/upgrade/client.cpp LINK quorate::client)
     quorate_check(upgrade_stock 600 "${here}/servers/upgrade/upgrade.py"
         <stock> <stock2> <quoratectl> <upgrade_client> <stock_client>)
-    quorate_check(upgrade_page 300 "${here}/servers/upgrade/page.py"
+    quorate_check(upgrade_page 300 LONG "${here}/servers/upgrade/page.py"
         <stock> <stock2> <stock_client> <quoratectl>)
     if(TARGET sqlite)
         quorate_program(sqlite_next servers/upgrade/sqlite_next.cpp LINK quorate::serve
             SQLite::SQLite3)
-        quorate_check(upgrade_sqlite 600 "${here}/servers/upgrade/upgrade.py"
+        quorate_check(upgrade_sqlite 600 LONG "${here}/servers/upgrade/upgrade.py"
             <sqlite> <sqlite_next> <quoratectl> <upgrade_client>)
     endif()
 
@@ -159,29 +156,32 @@ if(LINUX AND NOT QUORATE_SANITIZE)
 
     quorate_program(group_server servers/groups/server.cpp LINK quorate::hosted)
     quorate_check(group_faults 1200 "${here}/servers/groups/faults.py" <group_server>)
-    quorate_check(group_operation 1200 "${here}/servers/groups/operation.py" <shard_server>
+    quorate_check(group_operation 1200 LONG "${here}/servers/groups/operation.py" <shard_server>
         <quoratectl>)
-    quorate_check(group_recovery 600 "${here}/servers/groups/recovery.py" <shard_server>
+    quorate_check(group_recovery 600 LONG "${here}/servers/groups/recovery.py" <shard_server>
         <quoratectl>)
-    quorate_check(group_repair 900 "${here}/servers/groups/repair.py" <shard_server> <quoratectl>)
-    quorate_check(group_leaders 600 "${here}/servers/groups/leaders.py" <shard_server> <quoratectl>)
+    quorate_check(group_repair 900 LONG "${here}/servers/groups/repair.py" <shard_server>
+        <quoratectl>)
+    quorate_check(group_leaders 600 LONG "${here}/servers/groups/leaders.py" <shard_server>
+        <quoratectl>)
     quorate_program(group_client servers/groups/client.cpp LINK quorate::client)
-    quorate_check(group_catalog 900 "${here}/servers/groups/catalog.py"
+    quorate_check(group_catalog 900 LONG "${here}/servers/groups/catalog.py"
         <shard_server> <quoratectl> <group_client>)
     quorate_check(serve_groups 600 "${here}/servers/groups/served.py" <shard_server> <quoratectl>
         <inspect>)
-    quorate_check(large_store 900 "${here}/servers/groups/large_store.py"
+    quorate_check(large_store 900 LONG "${here}/servers/groups/large_store.py"
         <large_store> <large_store_client> <quoratectl>)
-    quorate_check(group_small_states 600 "${here}/servers/groups/small_states.py" <group_server>)
+    quorate_check(group_small_states 600 LONG "${here}/servers/groups/small_states.py"
+        <group_server>)
 
     quorate_check(locks 600 "${here}/servers/locks/run" <locks> <locks_elect> <preloaded>)
     quorate_check(witness 600 "${here}/servers/witness/run"
         <quorate_witness> <stock> <stock_client> <quoratectl> <kv>)
     foreach(kind kubernetes compose)
-        quorate_check(deployment_${kind} 600 "${here}/servers/deployment/run" ${kind} <stock>
+        quorate_check(deployment_${kind} 600 LONG "${here}/servers/deployment/run" ${kind} <stock>
             <quoratectl>)
     endforeach()
-    quorate_check(autopilot 600 "${here}/servers/autopilot/run" <stock> <kv> <quorate_witness>
+    quorate_check(autopilot 600 LONG "${here}/servers/autopilot/run" <stock> <kv> <quorate_witness>
         <quoratectl>)
 
     quorate_program(apple_calls platforms/apple_calls.cpp WITHOUT_BASE)
@@ -189,23 +189,24 @@ if(LINUX AND NOT QUORATE_SANITIZE)
 endif()
 
 # The examples, and what the manual shows of them.
-quorate_check(stock_http_optimized 900 "${here}/servers/stock/run" <stock> <quoratectl>)
+quorate_check(stock_http_optimized 900 LONG "${here}/servers/stock/run" <stock> <quoratectl>)
 quorate_check(check_history 60 "${here}/cli/check_history/run" <check_history>)
 quorate_check(inspect 60 "${here}/cli/inspect/run" <inspect>)
 quorate_check(live_counter 300 "${here}/servers/live_counter/run" <live_counter> <quoratectl>)
 quorate_check(quoratectl 120 "${here}/cli/quoratectl/run" <quoratectl> <live_counter> <inspect>)
-quorate_check(quorum_lab 60 "${here}/cli/quorum_lab/run" <quorum_lab>)
-quorate_check(sqlite 600 "${here}/servers/sqlite/run" <sqlite>)
+quorate_check(quorum_lab 60 LONG "${here}/cli/quorum_lab/run" <quorum_lab>)
+quorate_check(sqlite 600 LONG "${here}/servers/sqlite/run" <sqlite>)
 if(TARGET sqlite)
-    quorate_suite(sqlite_machine 300 servers/sqlite LINK SQLite::SQLite3)
+    quorate_suite(sqlite_machine 300 LONG servers/sqlite LINK SQLite::SQLite3)
 endif()
-quorate_check(tls_cluster 90 "${here}/servers/tls_cluster/run" <tls_cluster>)
+quorate_check(tls_cluster 90 LONG "${here}/servers/tls_cluster/run" <tls_cluster>)
 quorate_check(backup 60 <backup> SAYS "after a mistaken write: -995\nrestored: 5")
 quorate_check(billing 60 <billing> SAYS "200 orders and 200 bills, no duplicates")
 quorate_check(grow 60 <grow> SAYS "node 3 is a voter, lags by [0-9]+\nadded 7: [^\n]*, now 12")
 quorate_check(own_quorum 60 <own_quorum> SAYS "now 5")
-quorate_check(shards 300 <shards> SAYS "all 100 rows are there.*dropped the table.*all 125 rows")
-quorate_check(shard_catalog 120 <shard_catalog> "${CMAKE_CURRENT_BINARY_DIR}/shard_catalog"
+quorate_check(shards 300 LONG <shards> SAYS
+    "all 100 rows are there.*dropped the table.*all 125 rows")
+quorate_check(shard_catalog 120 LONG <shard_catalog> "${CMAKE_CURRENT_BINARY_DIR}/shard_catalog"
     SAYS "wrote to one of the groups 1-100")
 quorate_check(threads 120 <threads> SAYS "read back: 3 bytes and hello")
 quorate_check(counter_first 60 <counter> "${CMAKE_CURRENT_BINARY_DIR}/counter")
@@ -221,25 +222,25 @@ quorate_stage(optimized)
 quorate_suite(simulation 1800 sim EXCEPT ${elsewhere} ${simulating} LINK quorate_sim)
 quorate_suite(crash 600 library/crash EXCEPT ${elsewhere} OPTIMIZED)
 quorate_suite(cores 300 protocol/cores OPTIMIZED)
-quorate_check(conformance 120 <conformance> SAYS "state machine: problems found
+quorate_check(conformance 120 LONG <conformance> SAYS "state machine: problems found
  +load: a loaded machine must behave like one that applied every command\nclock: no problems")
 if(QUORATE_SANITIZE)  # a seed takes ten times as long
     quorate_check(traces 900 "${here}/tools/traces.sh" <simulate> ENVIRONMENT QUORATE_TRACES=8)
-    quorate_check(own_machine 900 <own_machine> 1 ASAN)
-    quorate_check(simulate_fleet 900 <simulate> --fleet --run 1)
+    quorate_check(own_machine 900 LONG <own_machine> 1)
+    quorate_check(simulate_fleet 900 LONG <simulate> --fleet --run 1)
 else()
-    quorate_suite(exhaustive 1500 protocol/exhaustive OPTIMIZED STARTS scripts)
+    quorate_suite(exhaustive 1500 LONG protocol/exhaustive OPTIMIZED STARTS scripts)
     quorate_check(traces 500 "${here}/tools/traces.sh" <simulate>)
-    quorate_check(own_machine 500 <own_machine>)
-    quorate_check(simulate 500 <simulate> --seeds 300)
-    quorate_check(simulate_sessions 500 <simulate> --seeds 200 --sessions)
+    quorate_check(own_machine 500 LONG <own_machine>)
+    quorate_check(simulate 500 LONG <simulate> --seeds 300)
+    quorate_check(simulate_sessions 500 LONG <simulate> --seeds 200 --sessions)
     quorate_check(simulate_witnesses 500 <simulate> --seeds 40 --sessions --witnesses)
-    quorate_check(simulate_fleet 500 <simulate> --first 101 --seeds 12 --fleet)
+    quorate_check(simulate_fleet 500 LONG <simulate> --first 101 --seeds 12 --fleet)
 endif()
 if(LINUX AND NOT QUORATE_SANITIZE)
     get_target_property(boost Boost::headers INTERFACE_INCLUDE_DIRECTORIES)
     list(REMOVE_ITEM boost ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES})
-    quorate_check(embedding 1400 "${here}/compile/embedding/run" "${CMAKE_CXX_COMPILER}"
+    quorate_check(embedding 1400 LONG "${here}/compile/embedding/run" "${CMAKE_CXX_COMPILER}"
         ENVIRONMENT "CPLUS_INCLUDE_PATH=${boost}")
 endif()
 

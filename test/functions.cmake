@@ -3,31 +3,28 @@
 
 # The functions that CMakeLists.txt is written in. Paths are relative to test/.
 option(QUORATE_TESTS_BY_FOLDER "Compile the test files of a folder as one unit" OFF)
-option(QUORATE_SANITIZE_ALL "Sanitize all tests, and not only those marked ASAN or TSAN" OFF)
 set(QUORATE_SERVERS_FROM "" CACHE PATH "The bin/ of an optimized build with the servers")
 
-# The keyword that marks the tests of this build, or empty if this build has all tests.
-set(marked "")
-if(QUORATE_SANITIZE MATCHES "thread")
-    set(marked TSAN)
-elseif(QUORATE_SANITIZE AND NOT QUORATE_SANITIZE_ALL)
-    set(marked ASAN)
-endif()
-
 # quorate_stage(name): the following tests get this label, and the target of this name builds the
-# programs that they need.
+# programs that they need. Tests marked LONG are in the stage name_long instead, which CI leaves
+# out.
 macro(quorate_stage name)
     set(stage ${name})
     add_custom_target(${name})
+    add_custom_target(${name}_long)
 endmacro()
 
+if(QUORATE_BUILD_EXAMPLES)
+    get_target_property(servers_of_rest demo_servers MANUALLY_ADDED_DEPENDENCIES)
+    get_target_property(servers_of_rest_long servers MANUALLY_ADDED_DEPENDENCIES)
+endif()
+
 # Sets `file` to the path of a program, and makes `target` build it. `file` is empty if this system
-# cannot build the program.
+# cannot build the program. CI's stage `rest` has only those optimized servers that the demo builds.
 function(quorate_use program target)
     set(file "" PARENT_SCOPE)
     if(TARGET ${program})
-        get_target_property(is_server ${program} QUORATE_SERVER)
-        if(is_server AND QUORATE_SERVERS_FROM AND NOT stage STREQUAL "quick")
+        if(QUORATE_SERVERS_FROM AND program IN_LIST servers_of_${stage})
             set(file "${QUORATE_SERVERS_FROM}/${program}" PARENT_SCOPE)
         else()
             set(file "$<TARGET_FILE:${program}>" PARENT_SCOPE)
@@ -43,11 +40,14 @@ endfunction()
 #   SAYS regex                the test passes by its output, and not by its exit code
 #   ENVIRONMENT name=value...
 #   ALONE                     no other test runs beside it
-#   ASAN                      it also runs with ASan and UBSan
+#   LONG                      only test/run --long runs it
+#   TSAN                      it also runs with TSan
 function(quorate_check name seconds)
-    cmake_parse_arguments(PARSE_ARGV 2 arg "ALONE;ASAN;TSAN" SAYS ENVIRONMENT)
-    if(marked AND NOT arg_${marked})
+    cmake_parse_arguments(PARSE_ARGV 2 arg "ALONE;LONG;TSAN" SAYS ENVIRONMENT)
+    if(QUORATE_SANITIZE MATCHES "thread" AND NOT arg_TSAN)
         return()
+    elseif(arg_LONG)
+        string(APPEND stage _long)
     endif()
     foreach(word IN LISTS arg_UNPARSED_ARGUMENTS)
         set(file "${word}")
@@ -59,7 +59,7 @@ function(quorate_check name seconds)
         endif()
         list(APPEND command "${file}")
     endforeach()
-    if(QUORATE_SANITIZE_ALL)  # sanitizers slow some tests down ten times
+    if(QUORATE_SANITIZE)  # sanitizers slow some tests down ten times
         math(EXPR seconds "${seconds} * 3")
     endif()
     list(APPEND arg_ENVIRONMENT
@@ -78,13 +78,16 @@ endfunction()
 #   EXCEPT path...     files to leave out
 #   STARTS program...  the tests find each program as QUORATE_<PROGRAM>_BINARY
 #   FILTER text        the test runs only these cases (--run_test)
-#   ASAN path...       the files that also run with ASan and UBSan
+#   LONG               only test/run --long runs it
 #   TSAN path...       the files that also run with TSan
 function(quorate_suite name seconds)
-    cmake_parse_arguments(PARSE_ARGV 2 arg OPTIMIZED FILTER "EXCEPT;LINK;STARTS;ASAN;TSAN")
+    cmake_parse_arguments(PARSE_ARGV 2 arg "LONG;OPTIMIZED" FILTER "EXCEPT;LINK;STARTS;TSAN")
+    if(arg_LONG)
+        string(APPEND stage _long)
+    endif()
     set(paths ${arg_UNPARSED_ARGUMENTS})
-    if(marked)
-        set(paths ${arg_${marked}})
+    if(QUORATE_SANITIZE MATCHES "thread")
+        set(paths ${arg_TSAN})
     endif()
     quorate_files(files ${paths})
     quorate_files(left_out ${arg_EXCEPT})
@@ -105,7 +108,7 @@ function(quorate_suite name seconds)
         target_compile_definitions(${name} PRIVATE "$<$<BOOL:${file}>:${macro}=\"${file}\">")
     endforeach()
     list(TRANSFORM arg_FILTER PREPEND --run_test=)
-    quorate_check(${name} ${seconds} <${name}> ${arg_FILTER} ASAN TSAN)
+    quorate_check(${name} ${seconds} <${name}> ${arg_FILTER} TSAN)
 endfunction()
 
 # Test files instantiate the same large templates, so one unit of many takes a third of the time.

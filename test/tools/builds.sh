@@ -43,7 +43,6 @@ configure() { # configure BUILD
     clang) # g++ has this warning too, but not when it only checks the syntax
         options=("${base[@]}" "$servers/demo/bin" -DCMAKE_CXX_FLAGS=-Wimplicit-fallthrough) ;;
     clang-asan-ubsan) options=("${base[@]}" "$asan") ;;
-    clang-asan-ubsan-all) options=("${base[@]}" "$asan" -DQUORATE_SANITIZE_ALL=ON) ;;
     clang-tsan) options=("${base[@]}" -DQUORATE_SANITIZE=thread) ;;
     mutants) options=("${clang[@]}" -DQUORATE_MUTANTS=ON) ;;
     demo | gcc-release) options=(--preset "${1#gcc-}") ;;
@@ -61,10 +60,26 @@ configure() { # configure BUILD
         ! cat "build/$1.log"
 }
 
+# Ninja rebuilds a file only for a header with a later modification time, and packages install
+# their files with old times. clang then refuses the precompiled header, and g++ uses the old text.
+# So compare the status change times of the headers and the compiler with the file's creation.
+remove_stale_precompiled_headers() ( # FOLDER
+    cd "$1" || return
+    local file inputs created
+    for file in CMakeFiles/*.dir/cmake_pch.hxx.[gp]ch; do
+        [ -e "$file" ] || continue
+        mapfile -t inputs < <(ninja -t deps "$file" | sed -n 's/^    //p'
+            command -v "$(sed -n 's/^CMAKE_CXX_COMPILER:\w*=//p' CMakeCache.txt)")
+        created=$(stat -c %w "$file" | grep -vx -- - || stat -c %y "$file")
+        [ -z "$(find -L "${inputs[@]}" -newerct "$created" 2>&1)" ] || rm "$file"
+    done
+)
+
 compile() { # compile BUILD TARGET...
     local start=compiling
     if [ "$1" = newest ]; then start="env"; fi # jemalloc would load the libraries of this system
-    configure "$1" && "$start" cmake --build "build/$1" --parallel "$jobs" --target "${@:2}"
+    configure "$1" && remove_stale_precompiled_headers "build/$1" &&
+        "$start" cmake --build "build/$1" --parallel "$jobs" --target "${@:2}"
 }
 
 built() { check compile "$@"; } # the same, as a check
@@ -72,33 +87,23 @@ built() { check compile "$@"; } # the same, as a check
 # objects BUILD TARGET...: the object files of these targets, and of all that they need.
 objects() { ninja -C "build/$1" -t commands "${@:2}" | sed -n 's/.* -o \(\S*\.o\) -c .*/\1/p'; }
 
-# compiles BUILD TARGET...: the files of these targets, or these object files, have no error. No
-# code is generated, so this takes a third of the time of a build. $flags has more options.
-compiles() {
-    local target commands
-    for target in "${@:2}"; do
-        commands+=$(ninja -C "build/$1" -t commands "$target" |
-            grep -F -e "/$target.dir/" -e " -o $target " |
-            sed -n "s|^ccache ||; s| -MD -MT .* -c | ${flags-} -fsyntax-only |p" | grep .)$'\n' ||
-            { echo "build/$1 has no files of $target" && return 1; }
-    done
-    printf %s "$commands" | (cd "build/$1" && compiling xargs -d '\n' -n 1 -P "$jobs" bash -c)
-}
-
 # process_test TEST: a suite or case of `process` that ctest leaves out. 77 if it skips itself.
 process_test() {
     build/clang/bin/process "--run_test=$1" --log_level=message 2>&1 | tee build/alone.log &&
         { ! grep -q '^skipped: ' build/alone.log || return 77; }
 }
 
-# test_stages BUILD [STAGE...]: the tests of these stages of test/CMakeLists.txt, or all. Two more
+# test_stages BUILD STAGE...: runs these stages or single tests of test/CMakeLists.txt. Two more
 # run at a time than there are CPUs, because the tests of real servers mostly wait.
 test_stages() {
     local start=(env) stages=${*:2} log=build/$1/ctest.log
-    local name="$1: test${stages:+ $stages}"
+    local name="$1: test $stages"
     if [[ $1 = clang-* ]]; then start=("${fixed_addresses[@]}"); fi
     say "$name"
-    timed "$name" "${start[@]}" ctest --test-dir "build/$1" -L "^${stages// /|^}" --no-tests=error \
-        --output-on-failure --no-label-summary --parallel "$((jobs + 2))" 2>&1 | tee "$log"
+    timed "$name" "${start[@]}" ctest --test-dir "build/$1" -L "^(${stages// /|})$" \
+        --no-tests=error --output-on-failure --no-label-summary --parallel "$((jobs + 2))" 2>&1 |
+        tee "$log"
     count_test_cases "$1" "$log" "build/$1/Testing/Temporary/LastTest.log"
 }
+
+tested() { built "$@" && test_stages "$@"; } # tested BUILD STAGE...

@@ -1,32 +1,78 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
-# Sourced by test/run: the parts of --long. A part is two functions. run_NAME builds what it needs
-# and aims at 30 minutes on two cores; --list prints the comment on its first line. start_NAME runs
-# in CI after its builds, and proves as much as seconds can: that the part's files compile, that its
-# programs start, and that the pages and packages that it needs exist.
-
-list_long_parts() {
-    sed -n 's/^run_\(\w*\)() { # /\1 /p' "${BASH_SOURCE[0]}" |
-        while read -r part text; do printf '%-17s%s\n' "$part" "$text"; done
-}
-mapfile -t long_parts < <(list_long_parts | cut -d' ' -f1)
-
-long_part() {
-    local began=$SECONDS failed_before=$failed passed_before=$passed result=passed
-    say "long part $1"
-    "run_$1"
-    if [ "$passed" = "$passed_before" ]; then result=skipped; fi
-    if [ "$failed" != "$failed_before" ]; then result=FAILED; fi
-    remarks+=("long part $1: $result, $(((SECONDS - began + 59) / 60)) minutes")
-}
-
-# keeps_running SECONDS COMMAND...: it has not failed after so long.
-keeps_running() { timeout "$@" || [ $? = 124 ]; }
+# Sourced by test/run: the parts of --long, in the order in which they run. A part is a heading and
+# the steps below it, which share their builds. A step is a function run_NAME that builds what it
+# needs. Its first line has an estimate of its minutes on two cores, and its text for --list. Only
+# a part's sole step may have the part's name.
+# shellcheck shell=bash disable=SC2154  # builds.sh sets the variables
 
 demo=build/demo/bin
 clang=build/clang/bin
+clang_stages=(quick rest rest_long)
+all_stages=("${clang_stages[@]}" optimized optimized_long)
+
+install_for_all_stages() {
+    install_for_servers
+    proxies_unpack || echo "nginx and HAProxy cannot be downloaded, so their test is skipped"
+}
+
+# === ci: every change
+
+run_quick() { # 10: test/run
+    tests
+}
+run_rest() { # 30: test/run --rest
+    rest
+}
+run_demo() { # 1: example/demo
+    check example/demo
+}
+
+# === starts: renames and moves
+
+run_starts() { # 15: the other steps' files compile and their scripts start
+    check_starts
+}
+
+# === manual: pages and public comments
+
+run_manual() { # 10: builds the site, and follows the tutorial
+    check packages_install book && check side_by_side doc/build -- test/compile/tutorial/run
+}
+
+# === headers: includes and templates
+
+run_headers_alone() { # 15: each header compiles alone
+    check compiling python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
+    check compiling python3 test/tools/headers.py --all --compiler g++ --jobs "$jobs"
+}
+run_budgets() { # 10: the compile budgets of all headers and of a service's first build
+    check test/compile/budget/run --headers
+    check test/compile/budget/run --programs
+}
+
+# === install: CMake, packaging/ and doc/vendoring.md
+
+run_install_quick() { # 5: most methods with a small program, and their error messages
+    check test/install/run
+}
+run_install_bare() { # 30: every method on a bare Debian; needs root
+    check packages_install ways && check test/install/run --bare
+}
+run_install_programs() { # 30: the single header, the tools, a service, other compilers
+    check packages_install ways sqlite stores &&
+        check side_by_side compiling test/install/run --examples --tools -- \
+            compiling test/install/run --compilers --serve
+}
+
+# === protocol: the core, the driver, stores and autopilots
+
 long_seeds=${QUORATE_LONG_SEEDS:-20000}
+
+run_searches() { # 10: the searches and simulated examples that CI leaves out
+    tested demo optimized_long
+}
 
 seeds() { # seeds FIRST [WORD...]: half of the seeds, started by these words
     QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) "${@:2}" $demo/simulation
@@ -35,30 +81,26 @@ fleets() { $demo/simulate --fleet --first "$1" --seeds $((long_seeds / 8)); }
 catalogs() { # crashes the catalog's leader at every step
     QUORATE_LONG=1 QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$long_seeds $demo/simulation -t sim_catalog
 }
-start_simulation() { seeds 2001 keeps_running 2; }
-run_simulation() { # simulates twenty times as many seeds, all different from those of CI
+run_simulation() { # 90: twenty times as many seeds, all different from those of CI
     built gcc-release simulate && check test/tools/traces.sh build/gcc-release/bin/simulate
-    built demo simulation && check side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
-    built demo simulation && check side_by_side catalogs 1000001 -- catalogs 2000001
-    built demo cores && check env QUORATE_LONG=1 $demo/cores
-    built demo simulate && check $demo/simulate --sessions --witnesses --first 2001 \
-        --seeds $((long_seeds / 20))
-    built demo simulate && check $demo/simulate --fleet --witnesses --first 1001 \
-        --seeds $((long_seeds / 80))
-    built demo simulate && check side_by_side fleets 1001 -- fleets $((1001 + long_seeds / 8))
+    built demo simulation cores simulate || return
+    check side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
+    check side_by_side catalogs 1000001 -- catalogs 2000001
+    check env QUORATE_LONG=1 $demo/cores
+    check $demo/simulate --sessions --witnesses --first 2001 --seeds $((long_seeds / 20))
+    check $demo/simulate --fleet --witnesses --first 1001 --seeds $((long_seeds / 80))
+    check side_by_side fleets 1001 -- fleets $((1001 + long_seeds / 8))
 }
 
 scopes() { QUORATE_LONG=1 "${@:2}" $demo/exhaustive "--run_test=$1"; } # scopes FILTER [WORD...]
 rivals='exhaustive_changes/of_two_changes*'                            # half of the time
-start_exhaustive() { scopes "$rivals" keeps_running 1 && scopes "!$rivals" keeps_running 1; }
-run_exhaustive() { # checks all interleavings within larger bounds
+run_exhaustive() { # 50: all interleavings within larger bounds
     built demo exhaustive && check side_by_side scopes "$rivals" -- scopes "!$rivals"
 }
 
 traces_of_cores() { follows_spec $demo/spec_cores "$1" 10000; } # traces_of_cores FIRST_SEED
 traces_of_nodes() { follows_spec $demo/spec_nodes "$1" 500 {begin,confirm,release}_read; }
-start_proof() { compiles clang spec_nodes; } # CI runs the proof once, and fewer traces of cores
-run_proof() { # repeats the proof with other seeds and without each guard, and checks 21,000 traces
+run_proof() { # 45: the proof with other seeds and without each guard, and 21,000 traces
     local seed
     for seed in 1 2 3 4 5 6 7 8; do check test/spec/run --seed $seed; done
     check test/spec/run --without-each-guard --steps 2000000
@@ -66,264 +108,214 @@ run_proof() { # repeats the proof with other seeds and without each guard, and c
     built demo spec_nodes && check side_by_side traces_of_nodes 1 -- traces_of_nodes 501
 }
 
-start_gcc() { configure gcc-release; } # CI has checked the programs and one suite
-run_gcc() { # builds with g++ and runs what CI runs with clang, against servers built with -O3
-    built gcc-release servers && built gcc quick rest && test_stages gcc quick rest
-    if [ -e build/gcc/bin/kv_rocksdb ]; then built gcc-release kv_rocksdb; fi
-}
+# === servers: services, clients, tools and examples
 
-start_sanitizers() { configure clang-asan-ubsan-all; } # CI builds its files, many sanitized
-run_sanitizers() { # runs all tests and examples with ASan and UBSan
-    built clang-asan-ubsan-all quick rest optimized && test_stages clang-asan-ubsan-all
+with_prometheus() { # with_prometheus COMMAND...
+    prometheus_unpack || { echo "Prometheus cannot be downloaded" && return 77; }
+    "$@"
 }
-
-start_bench() { # gofmt parses the files, and downloads nothing
-    python3 -B test/bench/groups.py --help && test/bench/deadlines.py --help || return
-    hash gofmt 2>/dev/null && { gofmt -d test/bench/dragonboat 2>&1 || :; } | grep . && return 1
-    # shellcheck disable=SC2046  # names of targets
-    compiles clang $(ninja -C build/clang -t targets all | grep -o '^bench_\w*')
+run_server_tests() { # 15: the tests of servers, hosts and examples that CI leaves out
+    install_for_all_stages
+    built demo servers && tested clang rest_long
 }
-run_bench() { # checks that the benchmarks build, and that deadlines meet their speed targets
-    install_optional peers
-    built gcc bench
-    local etcd=$PWD/build/bench/etcd
-    etcd_install "$etcd" || { skip etcd "micromamba cannot install it" && etcd=; }
-    built demo bench_deadlines locks &&
-        check test/bench/deadlines.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
-}
-
-start_fuzz() {
-    local base=CMakeFiles/quorate_base.dir/cmake_pch.hxx.pch # it was built without the fuzzer
-    flags="-O0 -fno-sanitize=fuzzer,fuzzer-no-link -include-pch $base" \
-        compiles clang-asan-ubsan fuzz_{codec,core,host_log,json,recovery} &&
-        compiles clang fuzz_record
-}
-run_fuzz() { # fuzzes each target for a minute, and checks that the corpora are current
-    check test/fuzz/record --check
-    built clang-asan-ubsan fuzz && check test/fuzz/run build/clang-asan-ubsan/bin 60
-}
-
-start_killers() { # CI has built its tests without the mutants, and run the killers that are scripts
-    ninja -C build/mutants -t commands noticing >/dev/null && compiling clang++-16 -std=c++20 -w \
-        -fsyntax-only -Ibuild/mutants/test/mutants/include -Itest -xc++ test/base_engines.hpp \
-        -include quorate/service/client/outcome.hpp
-}
-run_killers() { # checks that a test detects each mutant
-    built mutants noticing scripts && check test/mutants/run build/mutants --quick
-}
-
-start_mutants() { compiles mutants searching; }
-run_mutants() { # checks that the simulator, exhaustive search and crash tests find known bugs
-    built mutants searching && check build/mutants/bin/searching --run_test="mutants_and_*"
+run_operations() { # 5: metrics and alerts, the status page, and the deployment files
+    install_optional browser python
+    check test/servers/deployment/validate
+    built demo servers && built clang live_counter || return
+    check with_prometheus test/servers/monitoring/run $demo
+    check with_prometheus test/servers/monitoring/run $demo --scrape
+    check test/servers/status_page/run $clang/live_counter $demo/stock
 }
 
 compare_with_redis() { # compare_with_redis SECONDS
     [ -e /usr/bin/redis-check-rdb ] || { echo "there is no Redis server" && return 77; }
     python3 test/servers/kv/compare_with_redis.py $demo/kv "$1"
 }
-start_servers() { # CI runs the short forms of the others
-    $clang/process --list_content 2>&1 | grep redigo && compare_with_redis 1 &&
-        packages_exist go devices
-}
-run_servers() { # tests with a Go client, Redis, Prometheus, a slow host and more file systems
-    install_optional go devices
-    built demo servers && built clang process node_tests faulty_system || return
+run_kv() { # 15: a Go client, Redis, slow links, a slow host and more file systems
+    install_optional go devices python
+    built demo demo_servers && built clang process node_tests faulty_system || return
     check process_test process_real_clients/redigo
+    check process_test process_slow_links
     check compare_with_redis 120
-    check with_prometheus test/servers/monitoring/run $demo --scrape
     check env QUORATE_SLOW_WRITES=6000 $clang/node_tests --run_test='node_real/a_slow_machine*'
     check test/servers/devices/run $demo/kv build/clang/test/libfaulty_system.so --long
 }
-
-start_clients() { $clang/client --list_content 2>&1 | grep counted_writes; } # CI runs fewer writes
-run_clients() { # sends a million exactly-once writes while servers are killed, paused or cut off
-    built demo servers && built clang client && check env QUORATE_CLIENT_WRITES=1000000 \
+run_clients() { # 5: a million exactly-once writes while servers are killed or cut off
+    built demo demo_servers && built clang client && check env QUORATE_CLIENT_WRITES=1000000 \
         $clang/client '--run_test=client_faults/counted_writes*'
 }
-
-start_groups() { # CI runs the other scripts with few groups
-    test/servers/groups/levels.py --help && test/servers/groups/large_state.py --help &&
-        compiles clang newer_shard_server
+run_locks() { # 10: when leases end, while leaders are killed and wall clocks jump
+    built demo locks locks_elect && built clang locks_guard preloaded &&
+        check test/servers/locks/run --long --guard $clang/locks_guard $demo/locks{,_elect} \
+            build/clang/test/libpreloaded.so
 }
-run_groups() { # writes to thousands of groups while their hosts are killed, drained or replaced
+run_witnesses() { # 10: pauses, throughput and bytes of two servers and a witness
+    built demo demo_servers quorate_witness && built clang leased_server &&
+        check test/servers/witness/run --long --leased-server $clang/leased_server \
+            $demo/{quorate_witness,stock,stock_client,quoratectl,kv}
+}
+run_autopilot() { # 15: automatic repairs of wiped disks and dead servers under load
+    built demo demo_servers quorate_witness &&
+        check test/servers/autopilot/run --long $demo/{stock,kv,quorate_witness,quoratectl}
+}
+run_policies() { # 2: the service of doc/serve.md that has its own quorum policy
+    built demo quoratectl && built clang serve_weighted &&
+        check test/servers/serve/run --weighted $clang/serve_weighted $demo/quoratectl
+}
+run_service() { # 15: doc/running_under_systemd.md in three containers; needs root
+    check packages_install ways service && built demo stock_tls quoratectl kv kv_ctl &&
+        check test/servers/systemd/run $demo
+}
+run_json_schema() { # 2: the generated schemas against from_json and to_json
+    built clang json_samples && check test/servers/json_schema/run $clang/json_samples
+}
+run_schemathesis() { # 5: real servers against their OpenAPI description
+    built clang openapi_server && check test/servers/openapi/run $clang/openapi_server
+}
+run_quoracle() { # 5: quorum_lab against SciPy and quoracle
+    built demo quorum_lab && check test/cli/quoracle/run $demo/quorum_lab
+}
+
+# === hosts: many groups and the catalog (also run server_tests)
+
+groups=test/servers/groups
+
+run_groups() { # 25: thousands of groups while their hosts are killed or drained
     built demo shard_server quoratectl && built clang group_server newer_shard_server || return
-    check test/servers/groups/operation.py $demo/{shard_server,quoratectl} --groups 3000
-    check test/servers/groups/faults.py $clang/group_server --groups 1000 --seconds 600
-    check test/servers/groups/small_states.py $clang/group_server --groups 10000
-    check test/servers/groups/large_state.py $demo/{shard_server,quoratectl}
-    check test/servers/groups/levels.py $demo/shard_server $clang/newer_shard_server $demo/quoratectl
+    check $groups/operation.py $demo/{shard_server,quoratectl} --groups 3000
+    check $groups/faults.py $clang/group_server --groups 1000 --seconds 600
+    check $groups/small_states.py $clang/group_server --groups 10000
+    check $groups/large_state.py $demo/{shard_server,quoratectl}
+    check $groups/levels.py $demo/shard_server $clang/newer_shard_server $demo/quoratectl
 }
-
-start_serve_groups() {
-    test/servers/groups/disk_space.py --help && compiles clang serve_groups_sample separate_host_server
-}
-run_serve_groups() { # runs hosts with TLS and custom options, and measures their disk space
+run_serve_groups() { # 5: hosts with TLS and custom options, and their disk space
     built demo shard_server quoratectl && built clang inspect serve_groups_sample || return
-    check test/servers/groups/served.py $demo/{shard_server,quoratectl} $clang/quorate_inspect \
+    check $groups/served.py $demo/{shard_server,quoratectl} $clang/quorate_inspect \
         --sample $clang/serve_groups_sample
-    check test/servers/groups/disk_space.py $demo/{shard_server,quoratectl}
+    check $groups/disk_space.py $demo/{shard_server,quoratectl}
     built clang separate_host_server && check $clang/separate_host_server
 }
-
-start_placement() { test/servers/groups/repair.py --help; } # CI runs it with 150 groups
-run_placement() { # lets hosts repair 3,000 groups under load, and measures 100,000 idle ones
-    local run=(test/servers/groups/repair.py "$demo/shard_server" "$demo/quoratectl" --stable-after 10)
+run_placement() { # 20: the repair of 3,000 groups under load, and 100,000 idle ones
+    local run=("$groups/repair.py" "$demo/shard_server" "$demo/quoratectl" --stable-after 10)
     built demo shard_server quoratectl || return
     check "${run[@]}" --dead-after 300 --groups 3000
     check "${run[@]}" --dead-after 300 --groups 100000 --idle 120
 }
 
-start_large_groups() { test/servers/groups/large_store.py --help; } # CI runs it with 8 MiB
-run_large_groups() { # serves, moves and restores 4 GiB on RocksDB; needs 25 GB of disk
-    built demo large_store large_store_client quoratectl &&
-        check test/servers/groups/large_store.py $demo/{large_store,large_store_client,quoratectl} \
-            --mib 4096 --restore
+with_large_store() { # with_large_store SCRIPT [OPTION...]
+    check packages_install stores && built demo large_store large_store_client quoratectl &&
+        check "$groups/$1" $demo/{large_store,large_store_client,quoratectl} "${@:2}"
+}
+run_large_groups() { # 30: serves, moves and restores 4 GiB on RocksDB; needs 25 GB of disk
+    with_large_store large_store.py --mib 4096 --restore
+}
+run_database_faults() { # 10: power cuts of hosts on RocksDB; needs root
+    with_large_store database_faults.py
 }
 
-start_database_faults() { test/servers/groups/database_faults.py --help; }
-run_database_faults() { # cuts the power of hosts on RocksDB during writes and moves; needs root
-    built demo large_store large_store_client quoratectl &&
-        check test/servers/groups/database_faults.py $demo/{large_store,large_store_client,quoratectl}
-}
+# === releases: formats, messages and public names
 
-start_locks() { compiles clang locks_guard; } # CI runs the short form
-run_locks() { # measures when leases end, while leaders are killed and wall clocks jump
-    built demo locks locks_elect && built clang locks_guard preloaded &&
-        check test/servers/locks/run --long --guard $clang/locks_guard $demo/locks{,_elect} \
-            build/clang/test/libpreloaded.so
-}
-
-start_witnesses() { # CI runs the short form
-    clang++-16 -std=c++20 -fsyntax-only -Iinclude -DQUORATE_SEPARATE_{COMPILATION,SERVE,SERVICE} \
-        test/servers/witness/leased_server.cpp
-}
-run_witnesses() { # measures the pauses, the throughput and the bytes of two servers and a witness
-    built demo servers quorate_witness && built clang leased_server &&
-        check test/servers/witness/run --long --leased-server $clang/leased_server \
-            $demo/{quorate_witness,stock,stock_client,quoratectl,kv}
-}
-
-start_autopilot() { test/servers/autopilot/run --help; } # CI runs the short form
-run_autopilot() { # wipes disks and kills servers under load, and measures the automatic repairs
-    built demo servers quorate_witness &&
-        check test/servers/autopilot/run --long $demo/{stock,kv,quorate_witness,quoratectl}
-}
-
-start_policies() {
-    clang++-16 -std=c++20 -fsyntax-only -Iinclude -DOWN_POLICIES \
-        -DQUORATE_SEPARATE_{COMPILATION,SERVE,SERVICE} test/servers/serve/sample.cpp
-}
-run_policies() { # builds and runs the service of doc/serve.md that has its own quorum policy
-    built demo quoratectl && built clang serve_weighted &&
-        check test/servers/serve/run --weighted $clang/serve_weighted $demo/quoratectl
-}
-
-start_upgrade() { test/released/upgrade --check; } # CI runs upgrade.py with the current stock
-run_upgrade() { # performs a rolling upgrade from the released servers, under load
-    built demo servers && check test/released/upgrade $demo || return
+run_upgrade() { # 30: rolling upgrades from the released servers, under load
+    built demo servers quorate_witness && check test/released/upgrade $demo || return
     local old=build/released/7400c5e0/bin seed # that script has built these programs
-    [ -d $old ] && built clang stock2 upgrade_client || return 0
+    built clang stock2 upgrade_client || return
     for seed in 1 2 3; do
-        check test/servers/upgrade/upgrade.py --seed $seed $old/stock $clang/stock2 $demo/quoratectl \
-            $clang/upgrade_client $old/stock_client
+        check test/servers/upgrade/upgrade.py --seed $seed $old/stock $clang/stock2 \
+            $demo/quoratectl $clang/upgrade_client $old/stock_client
     done
 }
-
-start_released() { test/released/programs --check; }
-run_released() { # runs the examples, demos and tutorials of the releases with the current headers
+run_released() { # 60: the released examples, demos and tutorials with the current headers
     check test/released/programs
     built demo servers && built clang stock_tls live_counter &&
         check test/released/commands --all 7400c5e0 $demo/stock $clang/stock_tls \
             $demo/shard_server $clang/live_counter $demo/quoratectl
 }
 
-start_manual() { # the pages of the book are made, but Sphinx does not read them
-    test/compile/tutorial/run --check && PYTHONPATH=doc/site python3 -B -c \
-        'import pages, pathlib; pages.make(pathlib.Path("build/site/pages"))' && packages_exist book
+# === sanitizers: lifetimes, threads and decoders
+
+run_asan() { # 60: all tests and examples with ASan and UBSan
+    install_for_all_stages
+    tested clang-asan-ubsan "${all_stages[@]}"
 }
-run_manual() { # builds the manual, checks its links, and follows the tutorial to its end
-    check side_by_side doc/build -- test/compile/tutorial/run
+run_tsan() { # 10: all tests that have threads with TSan
+    tested clang-tsan "${all_stages[@]}"
+}
+run_fuzz() { # 15: fuzzes each target for a minute, and checks the corpora
+    check test/fuzz/record --check
+    built clang-asan-ubsan fuzz && check test/fuzz/run build/clang-asan-ubsan/bin 60
 }
 
-start_install() { # CI tests the quick methods, with a smaller program
-    mkdir -p build/one_header && test/tools/amalgamate.py build/one_header/quorate.hpp &&
-        clang++-16 -std=c++20 -fsyntax-only -Ibuild/one_header test/install/main.cpp &&
-        grep -x '## One header' doc/vendoring.md && packages_exist ways
+# === mutants: safety rules, and the tests that guard them
+
+run_core_mutants() { # 2: the scripts and the specification detect the core's mutants
+    built mutants scripts spec_cores || return
+    check test/mutants/run build/mutants --scripts
+    check python3 -B test/spec/mutants.py build/mutants/bin/spec_cores
 }
-run_install() { # tries every method of doc/vendoring.md on a bare Debian
-    check test/install/run "One header"
-    check packages_install ways sqlite && check test/install/run --long
+run_killers() { # 30: a test detects each mutant
+    built mutants noticing scripts && check test/mutants/run build/mutants --quick
+}
+run_mutant_searches() { # 30: the simulator, the searches and the crash tests find known bugs
+    built mutants searching && check build/mutants/bin/searching --run_test="mutants_and_*"
 }
 
-start_service() { test/servers/systemd/run --check; }
-run_service() { # follows doc/running_under_systemd.md in three containers
-    check packages_install ways service && built demo stock_tls quoratectl kv kv_ctl &&
-        check test/servers/systemd/run $demo
-}
+# === compilers: new language features, warnings and compiler flags
 
-start_headers() { python3 test/tools/headers.py --all --compiler true; }
-run_headers() { # checks that each header compiles alone, and the budgets that CI skips
-    check compiling python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
-    check python3 test/tools/headers.py --all --compiler g++ --jobs "$jobs"
-    check test/compile/budget/run --headers
-    check test/compile/budget/run --programs
+run_diagnostics() { # 2: both compilers refuse misuse, and compile coroutines correctly
+    check compiling python3 test/tools/must_not_compile.py g++ clang++-16
+    check "${fixed_addresses[@]}" test/compile/coroutines/run g++ clang++-16
 }
-
-start_embedding() { bash -n test/compile/embedding/run; } # CI has run its short form
-run_embedding() { # tries each group of compiler flags separately, with both compilers
-    check side_by_side test/compile/embedding/run --long g++ -- test/compile/embedding/run --long clang++-16
+run_gcc() { # 60: clang's tests built with g++, against servers built with -O3
+    install_for_all_stages
+    built gcc-release servers && tested gcc "${clang_stages[@]}"
+    if [ -e build/gcc/bin/kv_rocksdb ]; then built gcc-release kv_rocksdb; fi
+}
+run_embedding() { # 30: each group of compiler flags separately, with both compilers
+    local run=(test/compile/embedding/run --long)
+    check side_by_side "${run[@]}" g++ -- "${run[@]}" clang++-16
 }
 
 install_newest() { # install_newest [OPTION]: 77 if they cannot be had
     [ -x "$newest/bin/g++" ] || micromamba create --yes --quiet --prefix "$newest" "$@" \
         --override-channels -c conda-forge gxx libboost-headers openssl libxcrypt || return 77
 }
-start_newest() { install_newest --dry-run >/dev/null; }
-run_newest() { # runs all tests with the newest g++, Boost and OpenSSL of conda-forge
+run_newest() { # 90: all tests with the newest g++, Boost and OpenSSL of conda-forge
     check install_newest || return
+    install_for_all_stages
     micromamba list --prefix "$newest" | grep -E '^ *(gxx|libboost-headers|openssl) '
-    built newest quick rest optimized && test_stages newest
+    tested newest "${all_stages[@]}"
 }
 
-start_platform() {
-    [ -x "build/platforms/$1/clang++" ] || return 77
-    test/platforms/run --quick "$1"
-}
-test_platforms() { test/platforms/install || return 77; test/platforms/run "$@"; }
-start_windows() { start_platform windows-x86_64; }
-run_windows() { # builds programs for Windows, and runs them under Wine
-    check test_platforms windows-x86_64
-}
-start_macos() { start_platform macos-arm64; }
-run_macos() { # builds programs for macOS, without running them
-    check test_platforms macos-arm64 macos-x86_64
-}
-start_arm64() { packages_exist others && compiles clang kill_leader; }
-run_arm64() { # builds programs for Linux on arm64, and runs them under qemu
-    check test_platforms linux-arm64
-}
+# === b2: the Jamfile, and the includes of test files
 
-with_b2() { b2 -q -d1 "-j$jobs" toolset=gcc warnings-as-errors=on "$@"; }
-start_b2_units() { with_b2 -n unit >/dev/null && with_b2 one_file; }
-run_b2_units() { # builds the unit tests with B2, file by file, and runs them
+with_b2() { compiling b2 -d1 "-j$jobs" toolset=gcc warnings-as-errors=on "$@"; }
+run_b2_units() { # 40: builds the unit tests file by file, and runs them
     check with_b2 unit
 }
-start_b2_nodes() { with_b2 -n simulation node_tests net cores crash scripts >/dev/null; }
-run_b2_nodes() { # does the same for the other tests
+run_b2_nodes() { # 60: the same for the other tests
     check with_b2 simulation node_tests net cores crash scripts
 }
 
-start_json_schema() { compiles clang json_samples && test/servers/json_schema/run --check; }
-run_json_schema() { # checks the generated schemas against from_json and to_json, with jsonschema
-    built clang json_samples && check test/servers/json_schema/run $clang/json_samples
+# === platforms: files, sockets and other calls of the system
+
+test_platforms() { test/platforms/install || return 77; test/platforms/run "$@"; }
+run_windows() { # 30: builds programs for Windows, and runs them under Wine
+    check test_platforms windows-x86_64
+}
+run_macos() { # 30: builds programs for macOS, without running them
+    check test_platforms macos-arm64 macos-x86_64
+}
+run_arm64() { # 40: builds programs for Linux on arm64, and runs them under qemu
+    check test_platforms linux-arm64
 }
 
-start_schemathesis() { compiles clang openapi_server && test/servers/openapi/run --check; }
-run_schemathesis() { # validates the OpenAPI description, and tests real servers against it
-    built clang openapi_server && check test/servers/openapi/run $clang/openapi_server
-}
+# === bench: speed
 
-start_quoracle() { test/cli/quoracle/run $clang/quorum_lab programs 10; }
-run_quoracle() { # compares strategies and searches with those of SciPy and quoracle
-    built demo quorum_lab && check test/cli/quoracle/run $demo/quorum_lab
+run_bench() { # 30: the benchmarks build, and deadlines meet their targets
+    install_optional peers
+    built gcc bench
+    local etcd=$PWD/build/bench/etcd
+    etcd_install "$etcd" || { skip etcd "micromamba cannot install it" && etcd=; }
+    built demo bench_deadlines locks &&
+        check test/bench/deadlines.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
 }

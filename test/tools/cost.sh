@@ -2,13 +2,15 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
 # Sourced by test/run and .ci/run: reports what a run has cost. The unit is an "echo server", the
-# CPU time that compiling test/compile/budget/echo.cpp takes on the same machine. CPU times are noisy, so
+# CPU time that compiling $echo_server takes on the same machine. CPU times are noisy, so
 # they fail no check; the number of compiled engines does.
 # shellcheck shell=bash
 
+echo_server=test/compile/budget/echo.cpp
+
 measure_echo_server() { # adds a measurement; the table uses their mean
     local TIMEFORMAT='%U %S'
-    { time CCACHE_DISABLE=1 g++ -std=c++20 -O2 -c test/compile/budget/echo.cpp -o /dev/null 2>&3; } \
+    { time CCACHE_DISABLE=1 g++ -std=c++20 -O2 -c $echo_server -o /dev/null 2>&3; } \
         3>&2 2>>build/echo.txt
 }
 
@@ -28,7 +30,7 @@ print_cost() {
         END {
             close(top)
             print row(total, name " in all" budget)
-            printf "One echo server, the time to compile test/compile/budget/echo.cpp, is %.1f s.\n", echo
+            printf "One echo server, the time to compile a small Asio program, is %.1f s.\n", echo
         }' build/{echo,total,times}.txt
 }
 

@@ -4,16 +4,22 @@
 # Sourced by test/run: runs checks, and counts their results.
 # shellcheck shell=bash
 
-passed=0
-failed=0
-remarks=() # printed at the end
+reset_results() {
+    passed=0 failed=0 skipped=0
+    remarks=() # printed at the end
+}
+reset_results
 queued=()
 worker=''
+
+# Some programs catch Ctrl-C and exit normally, and bash would then go on to the next check.
+exit_on_interrupt() { trap 'exit 130' INT; }
 
 say() { printf '[%4ds] %s\n' "$SECONDS" "$*"; }
 
 skip() { # skip NAME REASON
     say "skipped: $1: $2"
+    skipped=$((skipped + 1))
     remarks+=("skipped: $1: $2")
 }
 
@@ -41,11 +47,14 @@ check() { # check COMMAND...
     count $? "$*"
 }
 
+# in_background COMMAND...: as with &, but Ctrl-C ends it too.
+in_background() { (trap - INT && exit_on_interrupt && "$@") & }
+
 # side_by_side COMMAND... -- COMMAND...: both at once; fails if one of them does.
 side_by_side() {
     local first=()
     while [ "$1" != -- ]; do first+=("$1") && shift; done
-    "${first[@]}" &
+    in_background "${first[@]}"
     local other=$! status=0
     "${@:2}" || status=1
     wait "$other" && return "$status"
@@ -55,20 +64,25 @@ side_by_side() {
 # idle. It may stand still for minutes, so it must have no time limit.
 later() { queued+=("$*"); } # no word may contain a space
 
+work_on() { # work_on NUMBER
+    # shellcheck disable=SC2086  # words
+    timed "${queued[$1]}" ${queued[$1]} &>"build/later/$1.log"
+    echo $? >"build/later/$1"
+}
+
 work_off_queue() {
     local i
     renice -n 19 -p "$BASHPID" >/dev/null
     for i in "${!queued[@]}"; do
         [ "$i" -lt 2 ] || wait -n
-        # shellcheck disable=SC2086  # words
-        { timed "${queued[i]}" ${queued[i]}; echo $? >"build/later/$i"; } &>"build/later/$i.log" &
+        in_background work_on "$i"
     done
     wait
 }
 
 begin() {
     rm -rf build/later && mkdir build/later
-    work_off_queue &
+    in_background work_off_queue
     worker=$!
 }
 
@@ -105,12 +119,12 @@ count_test_cases() {
             else print test, good[test] + 0, bad[test] ? bad[test] : 1
         }' "$3" "$2")
     while read -r test; do skip "$1" "$test"; done < <(sed -n 's/^skipped: //p' "$3" | sort -u)
-    grep -q '^ *[0-9]*/[0-9]* Test' "$2" || count 1 "$1: no test ran"
+    grep -q '^[0-9]*% tests passed' "$2" || count 1 "$1: ctest did not run to its end"
 }
 
 summary() {
     [ ${#remarks[@]} = 0 ] || printf '%s\n' "${remarks[@]}"
     say "done"
-    echo "$passed passed, $failed failed"
+    echo "$passed passed, $failed failed, $skipped skipped"
     [ "$failed" = 0 ] && [ "$passed" -gt 0 ]
 }
