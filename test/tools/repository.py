@@ -2,14 +2,19 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """What the checks in this folder share: they read the repository, and report problems."""
 import functools
+import os
 import pathlib
 import re
-from collections.abc import Callable, Iterable, Iterator
+import sys
+from collections.abc import Callable, Collection, Iterable, Iterator
 from typing import NamedTuple
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 INCLUDE = ROOT / "include"
-DIRECTIVE = re.compile(r"(?m)^[ \t]*#(.*\\\n)*.*$")
+DIRECTIVE = re.compile(r"\n[ \t]*#(?:.*\\\n)*.*")
+# Each alternative begins with a literal character, which lets the search skip all others quickly.
+COMMENT_OR_LITERAL = re.compile(r'R"(\w*)\((?s:.*?)\)\1"|"[^"\\\n]*(?:\\.[^"\\\n]*)*"'
+                                r"|'(?<![0-9a-fA-F]')(?:\\.|[^'\\\n])+'|//.*|/\*(?s:.*?)\*/")
 
 
 @functools.cache
@@ -25,12 +30,42 @@ def pages() -> dict[str, str]:
     return {path.relative_to(ROOT).as_posix(): path.read_text() for path in paths}
 
 
+@functools.cache
 def source_files() -> dict[str, pathlib.Path]:
-    """The files of the root and of the source folders, by their paths from the root."""
-    folders = ("include", "test", "example", "doc", ".ci")
-    paths = [*ROOT.iterdir(), *(path for folder in folders for path in (ROOT / folder).rglob("*"))]
-    return {path.relative_to(ROOT).as_posix(): path for path in sorted(paths)
-            if path.is_file() and path.parent.name != "__pycache__"}
+    """The files of the root and of the source folders, by their paths from the root. Links to
+    folders are not followed, so each file appears once."""
+    names = [path.name for path in ROOT.iterdir() if path.is_file()]
+    for top in "include", "test", "example", "doc", ".ci":
+        if not (ROOT / top).is_dir():
+            sys.exit(f"there is no folder {top}: correct {__file__}")
+        for folder, _, files in os.walk(ROOT / top):
+            if not folder.endswith("__pycache__"):
+                start = pathlib.Path(folder).relative_to(ROOT).as_posix()
+                names += [f"{start}/{file}" for file in files]
+    return {name: ROOT / name for name in sorted(names)}
+
+
+def matching(paths: Iterable[str], names: Collection[str], what: str, start: str = "") -> list[str]:
+    """The names that these files, folders (with a final /) or patterns match. `*` matches within a
+    folder, and `**/` any folders. The paths may omit `start`. Exits if a path matches nothing,
+    because a check would otherwise lose a rule silently when a file moves."""
+    found, lines = [], "".join(f"\n{name}" for name in names)
+    for path in paths:
+        pattern = re.escape(path).replace(r"\*\*/", "(?:.+/)?").replace(r"\*", r"[^/\n]*")
+        rest = ".+" if path.endswith("/") else ""
+        if not (matches := re.findall(rf"(?m)\n((?:{start})?{pattern}{rest})$", lines)):
+            sys.exit(f"no {what} matches {path}: correct or remove that path in test/tools")
+        found += matches
+    return found
+
+
+def files_matching(*paths: str) -> set[str]:
+    return set(matching(paths, source_files(), "file"))
+
+
+def headers_matching(paths: str) -> list[str]:
+    """The paths are below include/quorate/, and separated by blanks."""
+    return matching(paths.split(), header_texts(), "header", "quorate/")
 
 
 def interpreter_of(name: str) -> str:
@@ -45,6 +80,9 @@ def interpreter_of(name: str) -> str:
 
 def find(pattern: str, name: str, text: str) -> Iterator[tuple[str, re.Match[str]]]:
     """Each match in the text of a file, with its place as "name:line". ^ and $ match at lines."""
+    # Most files have no match, and a search is several times faster without a leading \b.
+    if pattern.startswith(r"\b") and not re.search(pattern[2:], text, re.M):
+        return
     for match in re.finditer(pattern, text, re.M):
         line = text.count("\n", 0, match.start()) + 1
         yield f"{name}:{line}", match
@@ -52,19 +90,21 @@ def find(pattern: str, name: str, text: str) -> Iterator[tuple[str, re.Match[str
 
 def blank(match: re.Match[str]) -> str:
     """Keeps the lines and the columns of what it removes."""
-    return re.sub(r"[^\n]", " ", match.group(0))
+    if "\n" not in (text := match[0]):
+        return " " * len(text)
+    return "\n".join([" " * len(line) for line in text.split("\n")])
 
 
+@functools.lru_cache(maxsize=1)
 def without_comments(text: str) -> str:
     """The text with comments and the insides of string literals blanked."""
-    pattern = (r'R"(\w*)\((?:.|\n)*?\)\1"|"(?:\\.|[^"\\\n])*"'
-               r"|(?<![0-9a-fA-F])'(?:\\.|[^'\\\n])+'|//[^\n]*|/\*(?:.|\n)*?\*/")
-    return re.sub(pattern, blank, text)
+    return COMMENT_OR_LITERAL.sub(blank, text)
 
 
+@functools.lru_cache(maxsize=1)
 def code_of(text: str) -> str:
     """The text with comments, string literals and preprocessor directives blanked."""
-    return DIRECTIVE.sub(blank, without_comments(text))
+    return DIRECTIVE.sub(blank, "\n" + without_comments(text))[1:]
 
 
 class Block(NamedTuple):
@@ -75,24 +115,31 @@ class Block(NamedTuple):
     body: str
 
 
-def blocks(code: str) -> list[Block]:
-    """All blocks of code without comments and literals, in the order in which they open."""
+def blocks(code: str, min_lines: int = 0) -> list[Block]:
+    """The blocks of code without comments and literals, in the order in which they open. Those
+    that have fewer than `min_lines` with their head are left out."""
     found, opened, previous = [], [], 0
-    for mark in re.finditer("[{};]", code):
-        if mark[0] == "{":
-            opened.append((mark.start(), code[previous:mark.start()].lstrip()))
-        elif mark[0] == "}" and opened:
-            start, head = opened.pop()
-            found.append(Block(start, mark.start(), head, code[start + 1:mark.start()]))
-        previous = mark.end()
+    for mark in re.finditer("[{}]", code):
+        at = mark.start()
+        if code[at] == "{":
+            opened.append((code.rfind(";", previous, at) + 1 or previous, at))
+        elif opened:
+            head, start = opened.pop()
+            if code.count("\n", head, at) + 1 >= min_lines:
+                found.append(Block(start, at, code[head:start].lstrip(), code[start + 1:at]))
+        previous = at + 1
     return sorted(found)
 
 
 def reachable(starts: Iterable[str], successors: Callable[[str], Iterable[str]]) -> list[str]:
     """These nodes of a graph and all nodes that they lead to, the nearest first."""
     found = list(starts)
+    seen = set(found)
     for node in found:  # grows while it is read
-        found += [other for other in successors(node) if other not in found]
+        for other in successors(node):
+            if other not in seen:
+                seen.add(other)
+                found.append(other)
     return found
 
 

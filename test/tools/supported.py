@@ -2,6 +2,7 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Reads public_names.txt, the list of supported headers and names. Its head describes its form."""
 import dataclasses
+import functools
 import re
 import sys
 
@@ -49,7 +50,11 @@ def read() -> dict[str, Header]:
     return headers
 
 
+@functools.cache
+def direct_includes(path: str) -> list[str]:
+    return re.findall(r"\n#include <(quorate/[^>]+)>", header_texts()[path])
+
+
 def with_includes(path: str) -> list[str]:
     """A header and all headers of the library that it includes, the nearest first."""
-    include = re.compile(r"\n#include <(quorate/[^>]+)>")
-    return reachable([path], lambda header: include.findall(header_texts()[header]))
+    return reachable([path], direct_includes)
