@@ -22,29 +22,26 @@ import re
 import sys
 
 import parts
-from layers import FORMER
-from repository import header_texts, reachable
+from repository import header_texts, headers_matching, reachable
+from structure import BUNDLES, former_headers
 
 UMBRELLA = "quorate.hpp"
 # Headers at former paths: whoever has one header includes none by a path.
-LEFT_OUT = {f"quorate/{name}.hpp" for name in FORMER - {"former_names"}}
+LEFT_OUT = former_headers().difference(headers_matching("former_names.hpp"))
 # With one header, each file compiles the service layer.
-LEFT_OUT |= {f"quorate/service/{name}.hpp" for name in ("src", "serve_src", "serve_tls_src")}
-LEFT_OUT |= {f"quorate/service/groups/{name}.hpp" for name in ("src", "tls_src")}
+LEFT_OUT.update(headers_matching("service/*src.hpp service/groups/src.hpp "
+                                 "service/groups/tls_src.hpp"))
 # These two work where they are included, each time, so their text takes the place of that line.
-IN_PLACE = {"quorate/macros/push.hpp", "quorate/macros/pop.hpp"}
+IN_PLACE = set(headers_matching("macros/push.hpp macros/pop.hpp"))
 
 # The macros that enable headers. A header also needs the macros of everything that it includes.
 OPTIONAL = {
-    "QUORATE_WITH_TESTING": parts.headers_of({"kits", "simulator", "fleet"}),
-    "QUORATE_WITH_HOST": parts.headers_of({"host"}),
-    "QUORATE_WITH_HOST_VALUES": parts.headers_of({"host_status"}),
-    "QUORATE_WITH_SERVICE": parts.headers_of({"client", "service"}),
-    "QUORATE_WITH_SERVE": ["quorate/serve.hpp", "quorate/service/process/serve_main.hpp",
-                           *(h for h in parts.headers_of({"serve_groups"}) if h not in LEFT_OUT)],
-    "QUORATE_WITH_HOST_ENGINE": ["quorate/host_src.hpp"],
-    "QUORATE_WITH_CLIENT_ENGINE": ["quorate/client_src.hpp"],
+    "QUORATE_WITH_SERVE": set(headers_matching("serve.hpp service/process/serve_main.hpp")),
+    "QUORATE_WITH_CLIENT_ENGINE": set(headers_matching("client_src.hpp")),
 }
+for bundle, (_, enabling_macro) in BUNDLES.items():
+    if enabling_macro:
+        OPTIONAL.setdefault(enabling_macro, set()).update(parts.headers_of({bundle}))
 # Each macro on the left is defined if one on the right is.
 IMPLIED = {
     "QUORATE_WITH_HOST": ["QUORATE_WITH_HOST_ENGINE"],
@@ -55,12 +52,12 @@ IMPLIED = {
 PREFIXES = {
     "QUORATE_WITH_ROCKSDB": ("rocksdb/",),
     "QUORATE_WITH_TLS": ("openssl/", "boost/asio/ssl"),
-    "QUORATE_WITH_SERVICE": ("quorate/service/",),
+    "QUORATE_WITH_SERVICE": tuple(headers_matching("service/")),
 }
 MACROS = sorted(OPTIONAL | PREFIXES)
 # A header for some systems only. All that it includes stays in it.
-SYSTEMS = {"#ifdef _WIN32": "quorate/log_stores/windows_",
-           "#ifndef _WIN32": "quorate/log_stores/posix_"}
+SYSTEMS = {"#ifdef _WIN32": headers_matching("log_stores/windows_*"),
+           "#ifndef _WIN32": headers_matching("log_stores/posix_*")}
 HEAD = re.compile(r"((?://.*\n)+)#ifndef (\w+)\n#define \2\n")
 BRANCH = re.compile(r"^#if.*\n(?s:.*?)^#endif\n", re.M)
 LINE = re.compile(r"^#include <([^>]+)>(?: +//.*)?\n", re.M)
@@ -69,14 +66,14 @@ ENGINE = "quorate/src.hpp"
 # Keeps other files from compiling what client_src.hpp and host_src.hpp compile, although the single
 # header has its definitions. The text of the header takes the place of the braces.
 WRAPPERS = {
-    "quorate/service/client/runner.hpp":
+    headers_matching("service/client/runner.hpp")[0]:
         "#if !defined(QUORATE_SEPARATE_CLIENT) || defined(QUORATE_WITH_CLIENT_ENGINE)\n{}#endif\n",
-    "quorate/host.hpp":
+    headers_matching("host.hpp")[0]:
         "{}#ifdef QUORATE_SEPARATE_HOST\nextern template class quorate::driver::engine<\n"
         "    quorate::hosting::hosted_policies<quorate::default_policies>>;\n#endif\n",
 }
 # Users name these; they need no engine.
-NAMED = re.compile(r"quorate/(quorums|analysis|observers)/")
+NAMED = set(headers_matching("quorums/ analysis/ observers/"))
 EMPTY = re.compile(r"^#if.*\n(#else\n)?#endif\n", re.M)
 
 
@@ -92,7 +89,7 @@ class Header:
         self.license = head[1]
         text = text[head.end():-len("#endif\n")]
         self.calls = LINE.findall(ELSEWHERE.sub("", text))  # what it needs to declare nodes
-        system = next((line for line, start in SYSTEMS.items() if name.startswith(start)), None)
+        system = next((line for line, names in SYSTEMS.items() if name in names), None)
         branches = [range(*branch.span()) for branch in BRANCH.finditer(text)]
 
         def stays(line: re.Match[str]) -> bool:
@@ -168,7 +165,7 @@ def amalgamate(chosen: set[str]) -> str:
     always = set()
     names = groups.pop("")
     # The headers that a file needs if it only uses nodes.
-    calls = reachable([UMBRELLA, *filter(NAMED.match, names)],
+    calls = reachable([UMBRELLA, *NAMED.intersection(names)],
                       lambda name: headers[name].calls if name in headers else [])
     rest = [name for name in names if name not in calls and name != ENGINE]
     wanted = any_defined(["QUORATE_WITH_ENGINE", *MACROS])
@@ -194,10 +191,10 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", type=parts.parse_names, action="extend", metavar="PART,...",
-                        help=f"only these parts and the parts they need: {', '.join(parts.PARTS)}")
+                        help=f"only these parts and the parts they need: {', '.join(BUNDLES)}")
     parser.add_argument("file", type=pathlib.Path, help="the header to write")
     options = parser.parse_args()
-    options.file.write_text(amalgamate(parts.with_needs(options.only or list(parts.PARTS))))
+    options.file.write_text(amalgamate(parts.with_needs(options.only or list(BUNDLES))))
     return 0
 
 

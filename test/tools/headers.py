@@ -18,14 +18,13 @@ import typing
 
 import names
 from repository import INCLUDE, code_of, header_texts, reachable, report
+from structure import Ban, exempt_from
 
 FLAGS = ["-std=c++20", "-fsyntax-only",
          "-Wall", "-Wextra", "-Wpedantic", "-Wconversion", "-Wshadow", "-Werror"]
 # A header that needs a library or a system which may be missing, and the file to ask for.
-OPTIONAL = {"quorate/log_stores/rocksdb.hpp": "rocksdb/db.h",
-            "quorate/log_stores/windows_error.hpp": "windows.h",
-            "quorate/log_stores/windows_files.hpp": "windows.h",
-            "quorate/log_stores/windows_pipe.hpp": "windows.h"}
+OPTIONAL = (dict.fromkeys(exempt_from(Ban.ROCKSDB), "rocksdb/db.h")
+            | dict.fromkeys(exempt_from(Ban.WINDOWS), "windows.h"))
 BRANCH = re.compile(r"^#(?:if|el).*\n(?s:.*?)^#endif", re.M)
 
 

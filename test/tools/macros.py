@@ -11,9 +11,9 @@ import pathlib
 import re
 import sys
 
-from repository import ROOT, code_of
+from repository import INCLUDE, ROOT, code_of, header_texts, headers_matching
+from structure import Ban, exempt_from
 
-INCLUDE = ROOT / "include" / "quorate"
 PUSH = "// Hides macros of other libraries from this header.\n#include <quorate/macros/push.hpp>\n"
 POP = "#include <quorate/macros/pop.hpp>\n"
 ATTRIBUTE = re.compile(r"\[\[(gnu::|no_unique_address)")
@@ -24,7 +24,8 @@ LAST = re.compile(r"(?m)^\}  // namespace.*\n")
 def foreign_macros() -> dict[str, re.Pattern]:
     """{name: the pattern of a use that the macro would replace}"""
     listed = re.sub(r"#.*", "", (ROOT / "test/compile/embedding/foreign_macros.txt").read_text())
-    return {name: re.compile(rf"\b{name}\b" + (r"\s*\(" if arguments else ""))
+    # A pattern that begins with a literal is found much faster than one that begins with \b.
+    return {name: re.compile(rf"{name}(?<!\w{name})\b" + (r"\s*\(" if arguments else ""))
             for name, arguments in re.findall(r"(\w+)(\(\))?", listed)}
 
 
@@ -50,18 +51,18 @@ def with_names(text: str, names: set[str], lines: str) -> str:
 def wanted_texts() -> dict[pathlib.Path, str]:
     """{path: the text that it should have}"""
     macros, used, wanted = foreign_macros(), set(), {}
-    for path in sorted(set(INCLUDE.rglob("*.hpp")) - set((INCLUDE / "macros").iterdir())):
-        text = path.read_text()
+    for header in sorted(header_texts().keys() - headers_matching("macros/ quorate.hpp")):
+        path, text = INCLUDE / header, header_texts()[header]
         code = code_of(text)
         names = {name for name, use in macros.items() if name in code and use.search(code)}
-        if path.name.startswith("windows_"):  # these mean the constants of windows.h
+        if header in exempt_from(Ban.WINDOWS):  # these mean the constants of windows.h
             names = {name for name in names if not name.isupper()}
         used |= names
         if names or ATTRIBUTE.search(code) or POP in text:
             wanted[path] = guarded(path, text)
     for name, lines in (("push", '#pragma push_macro("{0}")\n#undef {0}\n'),
                         ("pop", '#pragma pop_macro("{0}")\n')):
-        path = INCLUDE / "macros" / f"{name}.hpp"
+        path = INCLUDE / "quorate/macros" / f"{name}.hpp"
         wanted[path] = with_names(path.read_text(), used, lines)
     return wanted
 

@@ -6,42 +6,25 @@ decision. Fails on
 
  - a listed header that does not exist, and a listed name that its header does not provide;
  - a name of namespace quorate itself that is not listed under its header;
- - any other name outside the namespace of its folder, or the one that FAMILIES gives its header;
- - a header that the README or a page of doc/ includes, and that is not listed."""
+ - any other name outside the namespace of its folder, or the one that structure.py gives it;
+ - a header that the README or a page of doc/ includes, or that structure.py calls supported,
+   and that is not listed."""
 import functools
 import re
 import sys
 from collections.abc import Iterator
 
 import supported
-from layers import FORMER
-from repository import blocks, code_of, find, header_texts, pages, report
+from repository import blocks, code_of, find, header_texts, headers_matching, pages, report
+from structure import PARTS, TABLE, former_headers, header_namespaces, select
 from supported import LIST
 
-FORWARD_DECLARATIONS = "quorate/fwd.hpp"  # its names are listed where they are defined
-DECLARES_HOSTS = "quorate/service/admin/make_host_handle.hpp"
+[FORWARD_DECLARATIONS] = headers_matching("fwd.hpp")  # its names are listed where they are defined
+[DECLARES_HOSTS] = headers_matching("service/admin/make_host_handle.hpp")
 # A header as a program includes it, also in prose. A path from the root of the repository, such as
 # a link to the source, tells nobody to include the file.
 INCLUDE_PATH = r"(?<![\w/])quorate/[\w/]+\.hpp"
 PUBLIC = re.compile(r"quorate::(\w+)")
-# A header of the root has its namespace in the plural: for the alternatives of a variant, and for
-# what a contract needs to be stated and its models share.
-FAMILIES = {"quorate/message.hpp": "messages", "quorate/codec.hpp": "codecs",
-            "quorate/entry.hpp": "codecs",
-            "quorate/entry_run.hpp": "codecs", "quorate/time.hpp": "clocks",
-            "quorate/cluster_time.hpp": "timing",
-            "quorate/log_store.hpp": "log_stores", "quorate/transport.hpp": "transports",
-            "quorate/snapshot_store.hpp": "snapshot_stores",
-            "quorate/quorum_kind.hpp": "quorums", "quorate/quorum_system.hpp": "quorums",
-            "quorate/node/until.hpp": "until", "quorate/node/office.hpp": "until",
-            "quorate/node/retry.hpp": "retries", "quorate/node/session.hpp": "retries",
-            "quorate/node/rehearsal.hpp": "rehearsals",
-            "quorate/node/announced_address.hpp": "announcements",
-            "quorate/node/program_version.hpp": "announcements",
-            "quorate/node/options.hpp": "option_checks",
-            "quorate/known_types.hpp": "levels", "quorate/command_guards.hpp": "machines",
-            "quorate/optional_members.hpp": "optional_members",
-            "quorate/state_machine.hpp": "machines", "quorate/observer.hpp": "events"}
 
 # At namespace scope, clang-format starts a statement in the first column and indents the rest. Only
 # a template head, and sometimes a return type, are apart from the name; they declare nothing.
@@ -86,8 +69,7 @@ def declared_in(header: str) -> list[str]:
 
 def current_headers() -> list[str]:
     """All headers but those with names that nobody should write any more."""
-    return [header for header in header_texts()
-            if header.removeprefix("quorate/").removesuffix(".hpp") not in FORMER]
+    return [header for header in header_texts() if header not in former_headers()]
 
 
 def public_names() -> dict[str, set[str]]:
@@ -118,10 +100,10 @@ def check_public_are_listed(listed: dict[str, supported.Header]) -> Iterator[str
 
 
 def check_namespaces() -> Iterator[str]:
+    namespaces = header_namespaces()
     for header in current_headers():
-        folder = FAMILIES.get(header, header.removeprefix("quorate/").split("/")[0])
         for name in declared_in(header):
-            if not (PUBLIC.fullmatch(name) or name.startswith(f"quorate::{folder}::")
+            if not (PUBLIC.fullmatch(name) or name.startswith(f"quorate::{namespaces[header]}::")
                     or header == DECLARES_HOSTS):
                 yield f"{header}: {name} is in the namespace of another folder"
 
@@ -134,10 +116,16 @@ def check_pages(listed: dict[str, supported.Header]) -> Iterator[str]:
                        "list this one")
 
 
+def check_parts(listed: dict[str, supported.Header]) -> Iterator[str]:
+    for name, part in PARTS.items():
+        yield from (f"{TABLE}: {header} is not in {LIST.name}"
+                    for header in select(name, part.supported) if header not in listed)
+
+
 def main() -> int:
     listed = supported.read()
     problems = [*check_provided(listed), *check_public_are_listed(listed), *check_namespaces(),
-                *check_pages(listed)]
+                *check_pages(listed), *check_parts(listed)]
     count = len({name for header in listed.values() for name in header.names})
     return report("names", problems, f"{count} supported ones in {len(listed)} headers")
 
