@@ -11,20 +11,26 @@ else belongs there follows the name, `(rule: outsiders-campaign; Z60)`. This fai
  - a citation in another form, which a search would miss;
  - a case without a line in test/mutants/cases.txt;
  - a file, or a name in a file, that either names in backticks and that is not there;
+ - a path in test/ that a page, a comment or a script names, and that is not there;
  - DESIGN, a paper that no reader of the code has."""
+import functools
 import re
 import sys
 from collections.abc import Iterator
 
-from repository import find, report, source_files, without_comments
+from repository import ROOT, files_matching, find, report, source_files, without_comments
 
 RULES, CASES = "doc/contributing/rules.md", "test/mutants/cases.txt"
 # The first two are no text, and the last explains what it looks for.
-NOT_READ = ("doc/pictures/status_page.png", "test/fuzz/corpus/", "test/tools/citations.py")
+NOT_READ = files_matching("doc/pictures/*.png", "test/fuzz/corpus/", "test/tools/citations.py")
+# These name paths of other commits.
+HISTORICAL = files_matching("test/released/", "test/data/")
 BEFORE_PATHS = ("", "include/quorate/", "test/")              # what a path on the pages leaves out
 
 PATH = r"`((?:[\w.]+/)*\w+\.(?:hpp|cpp|txt|py|md))`"
 NAME = r"`([A-Za-z_]\w*)`"
+# A path from the root. One that continues with a variable or a wildcard counts up to its folder.
+TEST_PATH = r"(test/(?<![\w/.:-]test/)(?:[\w.-]+/)*(?:[\w.-]*\w(?![\w.-]*[\w*{$<%]))?)"
 
 Files = dict[str, str]  # texts by their paths from the root
 
@@ -43,7 +49,7 @@ def check_entries(page: str, known: list[str], cited: list[tuple[str, str]]) -> 
 
 
 def check_rules(rules: list[str], files: Files) -> Iterator[str]:
-    for place, citation in find_all(r"(?i)(\(rules?:.?[\w-]*)", files):
+    for place, citation in find_all(r"(\((?i:rules?):.?[\w-]*)", files):
         if not re.fullmatch(r"\(rule: [\w-]+", citation):
             yield f"{place}: write (rule: its-name), one rule, on one line"
     cited = find_all(r"\(rule: ([\w-]+)", files)
@@ -59,10 +65,14 @@ def check_rules(rules: list[str], files: Files) -> Iterator[str]:
 def check_names(files: Files) -> Iterator[str]:
     """A name in parentheses after a file is in that file, and any other name is somewhere outside
     doc/. Comments in C++ do not count."""
-    words = {name: set(re.findall(r"\w+", without_comments(text)
-                                  if name.endswith((".hpp", ".cpp")) else text))
-             for name, text in files.items()}
-    anywhere = set().union(*(words[name] for name in files if not name.startswith("doc/")))
+    @functools.cache
+    def words(name: str) -> set[str]:
+        text = without_comments(files[name]) if name.endswith((".hpp", ".cpp")) else files[name]
+        return set(re.findall(r"\w+", text))
+
+    # CASES does not count, or else it would vouch for its own names.
+    code = [name for name in files if not name.startswith("doc/") and name != CASES]
+    found: set[str] = set()
     for page in (RULES, CASES):
         for place, match in find(rf"{PATH}(?:\s+\(((?:{NAME}(?:,\s+)?)+)\))?", page, files[page]):
             paths = [start + match[1] for start in BEFORE_PATHS if start + match[1] in files]
@@ -70,21 +80,31 @@ def check_names(files: Files) -> Iterator[str]:
                 yield f"{place}: there is no {match[1]}"
                 continue
             for name in re.findall(NAME, match[2] or ""):
-                if name not in words[paths[0]]:
+                found.add(name)
+                if name not in words(paths[0]):
                     yield f"{place}: {match[1]} has no {name} (any more)"
         for place, match in find(NAME, page, files[page]):
-            if match[1] not in anywhere:
-                yield f"{place}: nothing has the name {match[1]} (any more)"
+            word = match[1]
+            if word not in found and not any(word in files[n] and word in words(n) for n in code):
+                yield f"{place}: nothing has the name {word} (any more)"
+
+
+def check_paths(files: Files) -> Iterator[str]:
+    current = {name: text for name, text in files.items() if name not in HISTORICAL}
+    for place, path in find_all(TEST_PATH, current):
+        is_example = any(word.isupper() for word in path.split("/"))  # such as NAME
+        if not is_example and not (ROOT / path).exists():
+            yield f"{place}: there is no {path}"
 
 
 def main() -> int:
-    files = {name: "" if name.startswith(NOT_READ) else path.read_text(errors="replace")
+    files = {name: "" if name in NOT_READ else path.read_text(errors="replace")
              for name, path in source_files().items()}
     rules = re.findall(r"(?m)^### ([\w-]+)$", files[RULES])
     cases = re.findall(r"(?m)^(Z\d+[a-z]?) ", files[CASES])
     problems = [*check_rules(rules, files),
                 *check_entries(CASES, cases, find_all(r"\b(Z\d{2,}[a-z]?)\b", files)),
-                *check_names(files)]
+                *check_names(files), *check_paths(files)]
     return report("citations", problems, f"{len(rules)} rules", f"{len(cases)} cases")
 
 

@@ -14,13 +14,14 @@ instantiate it again for each test's policies. It instantiates all other templat
 
 ruff is not in Debian 12, and its mypy does not know the types of a current redis-py: they are
 installed to build/ruff and build/mypy."""
+import os
 import pathlib
 import re
 import subprocess
 import sys
 import tempfile
 
-from repository import ROOT, interpreter_of
+from repository import ROOT, files_matching, interpreter_of
 from supported import with_includes
 
 OLDER = ROOT / "test/tools/not_linted.txt"
@@ -31,17 +32,22 @@ PATHS = ["TEST_DIR", "KV_BINARY", "KV_CLIENT_BINARY", "KV_CTL_BINARY", "KV_ROCKS
          "ORDER_SERVER_BINARY", "STOCK_BINARY", "STOCK_CLIENT_BINARY", "SCRIPTS_BINARY",
          "PRELOADED_BINARY"]
 # These replace system calls, as a benchmark and a test of nodes do. So they are read apart.
-PRELOADED = "test/servers/devices/faulty_system.cpp", "test/tools/huge_pages.cpp"
+PRELOADED = files_matching("test/servers/devices/faulty_system.cpp", "test/tools/huge_pages.cpp")
 # These sources are read with the headers: the global names of the benchmarks conflict with those of
 # tests, and only the simulated engine instantiates some templates of the simulator.
-WITH_HEADERS = "test/bench/", "test/support/simulated_engine.cpp"
+WITH_HEADERS = files_matching("test/bench/", "test/support/simulated_engine.cpp")
 # So are these, each in a namespace of its own. Add a source here if its global names conflict.
-IN_NAMESPACE = ("example/outbox/", "example/shards/", "example/stock/stock.cpp",
-                "example/stock/stock2.cpp", "example/threads/", "test/compile/embedding/node.cpp",
-                "test/fuzz/", "test/servers/groups/client.cpp", "test/servers/groups/sample.cpp",
-                "test/servers/groups/separate_server.cpp", "test/library/net/")
+IN_NAMESPACE = files_matching(
+    "example/outbox/", "example/shards/", "example/stock/stock.cpp", "example/stock/stock2.cpp",
+    "example/threads/", "test/compile/embedding/node.cpp", "test/fuzz/", "test/library/net/",
+    "test/servers/groups/client.cpp", "test/servers/groups/sample.cpp",
+    "test/servers/groups/separate_server.cpp")
 # These headers are read with the sources: their `counter` conflicts with that of the benchmarks.
-WITH_SOURCES = "test/library/node/"
+WITH_SOURCES = files_matching("test/library/node/")
+# What must not compile, what old releases wrote, and what is for another system or needs a library
+# that may be missing, is no matter of clang-tidy.
+EXEMPT = files_matching("test/compile/must_not_compile/", "test/released/", "test/platforms/",
+                        "test/bench/cowsql.cpp", "**/windows_*")
 ENGINE = "include/quorate/driver/engine.hpp"
 ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
 # clang-tidy skips system headers. A header of the library is one, unless a unit has included it by
@@ -54,7 +60,10 @@ FLAGS = ["-std=c++20", "-Iinclude", "-Iexample", "-Itest", "-Wno-everything", "-
 def new_files() -> list[str]:
     command = ["git", "ls-files", "--cached", "--others", "--exclude-standard"]
     listed = subprocess.run(command, cwd=ROOT, check=True, capture_output=True, text=True).stdout
-    older = set(OLDER.read_text().splitlines())
+    older = {line for line in OLDER.read_text().splitlines() if not line.startswith("#")}
+    if missing := sorted(older.difference(listed.splitlines())):
+        sys.exit(f"{OLDER.name}: there is no {', '.join(missing)}: write the new path of a moved "
+                 "file, and remove the line of a deleted one")
     return [name for name in listed.splitlines() if name not in older and (ROOT / name).is_file()]
 
 
@@ -78,7 +87,7 @@ def rank(name: str) -> tuple[bool, bool, bool, int]:
     files that its global names could disturb."""
     header = name.removeprefix("include/")
     includes = len(with_includes(header)) if header != name else 0
-    return name.endswith(".cpp"), name.startswith(WITH_HEADERS), header == name, includes
+    return name.endswith(".cpp"), name in WITH_HEADERS, header == name, includes
 
 
 def units_of(files: list[str]) -> dict[str, str]:
@@ -88,10 +97,10 @@ def units_of(files: list[str]) -> dict[str, str]:
         text = f'#include "{ROOT / name}"\n'
         for entry in ("main", "LLVMFuzzerTestOneInput"):
             text = f"#define {entry} {entry}_{number}\n{text}#undef {entry}\n"
-        is_header = name.endswith(".hpp") and not name.startswith(WITH_SOURCES)
-        if is_header or name.startswith(WITH_HEADERS):
+        is_header = name.endswith(".hpp") and name not in WITH_SOURCES
+        if is_header or name in WITH_HEADERS:
             unit = "headers"
-        elif name.startswith(IN_NAMESPACE):
+        elif name in IN_NAMESPACE:
             unit, text = "headers", f"{includes_of(name)}namespace file_{number} {{\n{text}}}\n"
         else:
             unit = "preloaded" if name in PRELOADED else "sources"
@@ -99,6 +108,12 @@ def units_of(files: list[str]) -> dict[str, str]:
     if "sources" in units:  # the guard hides the engine's functions, but its includes are needed
         units["sources"] = f"{includes_of(ENGINE)}#define {ENGINE_GUARD}\n{units['sources']}"
     return units
+
+
+def cpu_seconds() -> float:
+    """The CPU time of the child processes that have ended."""
+    times = os.times()
+    return times.children_user + times.children_system
 
 
 def tidy(files: list[str]) -> list[str]:
@@ -112,7 +127,9 @@ def tidy(files: list[str]) -> list[str]:
         for unit, text in units_of(files).items():
             source = pathlib.Path(folder, f"{unit}.cpp")
             source.write_text(text)
+            before = cpu_seconds()
             objections.append(run([*command, str(source), "--", *FLAGS]))
+            print(f"lint: the unit {unit} took {cpu_seconds() - before:.0f} CPU seconds")
     return objections
 
 
@@ -131,11 +148,7 @@ def main() -> int:
     kinds = {name: interpreter_of(name) for name in names}
     shell = [name for name, kind in kinds.items() if kind in ("bash", "sh")]
     python = [name for name, kind in kinds.items() if kind == "python3"]
-    # What must not compile, what old releases wrote, and what is for another system or needs a
-    # library that may be missing, is no matter of clang-tidy.
-    exempt = "test/compile/must_not_compile/", "test/released/", "test/platforms/", "test/bench/cowsql"
-    code = [name for name in names if not name.startswith(exempt) and "/windows_" not in name]
-    sources = [name for name in code if name.endswith((".hpp", ".cpp"))]
+    sources = [name for name in names if name.endswith((".hpp", ".cpp")) and name not in EXEMPT]
     objections = tidy(sources)
     if shell:
         objections.append(run(["shellcheck", "--external-sources", *shell]))

@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Each test/compile/must_not_compile/*.cpp must fail to compile, and the first error that the compiler
-prints, or a note of it, must have the text that the first line of the file names:
+"""Each test/compile/must_not_compile/*.cpp must fail to compile, and the first error that the
+compiler prints, or a note of it, must have the text that the first line of the file names:
 // error: <regex>
 
 A file with the first line `// warnings` must compile instead. Exactly those of its lines that
@@ -110,6 +110,8 @@ def readme_problems(compiler: str, files: list[pathlib.Path], errors: list[list[
     if not shown:
         return ["README.md: shows no file of test/compile/must_not_compile with its message"]
     path = ROOT / shown[1]
+    if not path.exists():
+        return [f"README.md: there is no {shown[1]}"]
     if path not in files:
         return []
     own = [text for text in map("\n".join, errors) if f"{path}:" in text]
@@ -144,7 +146,7 @@ def main():
     chosen = arguments.parse_args()
     files = sorted(path for path in FOLDER.glob("*.cpp") if chosen.only in path.name)
     if not files:
-        sys.exit(f"must_not_compile: no file has '{chosen.only}' in its name")
+        sys.exit(f"must_not_compile: no file of {FOLDER} has '{chosen.only}' in its name")
     with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         problems = sum(pool.map(lambda compiler: check(compiler, files), chosen.compilers), [])
     counts = f"{len(files)} files", f"{len(chosen.compilers)} compilers"

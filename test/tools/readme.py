@@ -15,7 +15,7 @@ import sys
 import textwrap
 from collections.abc import Iterator
 
-from repository import ROOT, find, pages, report
+from repository import ROOT, files_matching, find, pages, report
 
 PROGRAM = (r"^(?: *<!-- from (?P<source>\S+) -->\n+)?"
            r" *```(?:cpp|python)\n(?P<code>(?:.*\n)*?) *```$")
@@ -91,7 +91,7 @@ def check_readme(text: str) -> Iterator[str]:
 
 
 def check_examples(text: str) -> Iterator[str]:
-    for name in sorted({path.parent.name for path in ROOT.glob("example/*/*.*")}):
+    for name in sorted({path.split("/")[1] for path in files_matching("example/*/*.*")}):
         if f"](../example/{name})" not in text:
             yield f"doc/examples.md: does not list example/{name}"
 
