@@ -1,0 +1,99 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Tests that the checks enforce the table of structure.py. The faults exist only in memory."""
+import unittest
+from unittest import mock
+
+import citations
+import layers
+import names
+import parts
+import repository
+import structure
+import tidy
+
+
+def banned_in(path: str, code: str) -> bool:
+    problems = tidy.check_header(f"include/quorate/{path}", code)
+    return any(f"'{code}'" in problem for problem in problems)
+
+
+class Rules(unittest.TestCase):
+    def test_bans_apply_by_default(self) -> None:
+        for path in "cataloging/shell.hpp", "piloting/shell.hpp", "timing/access.hpp", "new/a.hpp":
+            for code in "sleep_for", "std::thread", "steady_timer", "virtual", "_clock::now(":
+                self.assertTrue(banned_in(path, code), f"{code} in {path}")
+
+    def test_an_exception_covers_one_ban_in_its_paths(self) -> None:
+        self.assertFalse(banned_in("testing/clock_suite.hpp", "sleep_for"))
+        self.assertTrue(banned_in("testing/clock_suite.hpp", "std::thread"))
+        self.assertTrue(banned_in("testing/codec_suite.hpp", "sleep_for"))
+
+    def test_refused_includes(self) -> None:
+        for header, target in [("node.hpp", "quorate/host.hpp"),
+                               ("driver/calls/engine.hpp", "quorate/driver/engine.hpp"),
+                               ("core/raft.hpp", "quorate/log_store.hpp"),
+                               ("core/ring.hpp", "quorate/core/raft.hpp"),
+                               ("client.hpp", "quorate/server.hpp"),
+                               ("server.hpp", "quorate/host.hpp"),
+                               ("log_stores/files.hpp", "unistd.h"),
+                               ("log_stores/wal.hpp", "rocksdb/db.h"),
+                               ("transports/tcp.hpp", "openssl/ssl.h")]:
+            self.assertIn("may not", layers.problem_of_include(f"quorate/{header}", target), header)
+
+    def test_a_copy_has_what_it_needs_and_no_more(self) -> None:
+        self.assertEqual(parts.with_needs(["node"]), {"node"})
+        self.assertEqual(parts.with_needs(["service"]),
+                         {"node", "analysis", "backups", "host_status", "client", "service"})
+
+    def test_no_file_is_listed_through_a_link(self) -> None:
+        folders = {path.parent for path in repository.source_files().values()}
+        self.assertEqual([folder for folder in folders if folder.resolve() != folder], [])
+
+    def test_a_named_path_exists(self) -> None:
+        text = " ".join(f"test/{path}" for path in ("run.", "tools/*.py", "NAME/run", "gone/run"))
+        [problem] = citations.check_paths({"a.md": text})
+        self.assertIn("gone/run", problem)
+
+
+class Faults(unittest.TestCase):
+    def setUp(self) -> None:
+        structure.header_layers.cache_clear()
+        self.addCleanup(structure.header_layers.cache_clear)
+
+    def assert_table_refused(self, message: str) -> None:
+        self.assertRaisesRegex(SystemExit, message, structure.header_layers)
+
+    def test_header_without_a_part(self) -> None:
+        for header in "quorate/new.hpp", "quorate/new/a.hpp":
+            with mock.patch.dict(repository.header_texts(), {header: ""}):
+                self.assert_table_refused(f"no part has {header}")
+
+    def test_header_in_two_layers(self) -> None:
+        with mock.patch.dict(structure.LAYERS, new=structure.Layer("core/")):
+            self.assert_table_refused("both core and new")
+
+    def test_path_that_matches_nothing(self) -> None:
+        with mock.patch.dict(structure.LAYERS, new=structure.Layer("gone/")):
+            self.assert_table_refused("no header matches gone/")
+        self.assertRaisesRegex(SystemExit, "matches sim/", structure.select, "raft", "core/ sim/")
+        self.assertRaisesRegex(SystemExit, "no file", repository.files_matching, "*.hpp")
+
+    def test_need_of_a_later_part(self) -> None:
+        with mock.patch.dict(structure.PARTS["raft"].layers, core=structure.Layer("core/", "sim")):
+            self.assert_table_refused("core needs sim")
+
+    def test_header_that_no_program_includes(self) -> None:
+        with mock.patch.dict(repository.header_texts(), {"quorate/core/new.hpp": ""}):
+            self.assertIn("core/new.hpp: no program", "".join(layers.check_compiled()))
+
+    def test_name_in_another_namespace(self) -> None:
+        header = {"quorate/core/new.hpp": "namespace quorate::sim {\nstruct a {};\n}\n"}
+        with (mock.patch.dict(repository.header_texts(), header),
+              mock.patch.object(names, "current_headers", header.keys)):
+            self.assertIn("quorate::sim::a", "".join(names.check_namespaces()))
+
+
+if __name__ == "__main__":
+    unittest.main()
