@@ -16,7 +16,7 @@ TOOLCHAIN = "measured with "
 FIRST_BUILD_FRONT_END = "first_service_build:front_end"
 FIRST_BUILD_OPTIMIZED = "first_service_build:optimized"
 INTRODUCTION = """\
-# What each file costs to compile, as multiples of what test/compile/budget/echo.cpp costs. A program has
+# What each file costs to compile, as multiples of what echo.cpp costs. A program has
 # three figures: work, memory and code. A header has one: its size after preprocessing.
 # The first build of a service has two lines: the work of the compiler's front end on quorate's two
 # libraries, and the code of all four files at -O2.
