@@ -19,28 +19,31 @@
         assert c.leader().result(*LEFT) >= load.counts["applied"]
         assert "majority" in c.ctl("members")
 
-A script finds this package through a symbolic link in its own folder:
+A script finds this package through a symbolic link in its own folder, as it finds any module of
+another folder:
 
     ln -s ../../support/cluster test/servers/NAME/
 
 Ports stay reserved until the script ends. Its processes, mounts and temporary folders end with it,
 also if it is killed. Every failed check raises AssertionError."""
-from .checks import PATIENCE, expect, skip, skip_all, until
+from .checks import PATIENCE, expect, run_unittests, skip, skip_all, until
 from .clients import ADD, LEFT, Answer, Client, Json, Redis, Stream, ask, write_access_file
 from .cluster import IDS, Cluster
-from .faults import SmallDisk, blocked_port, crash_loop, isolate, paused
+from .faults import (LoopDisk, SmallDisk, blocked_port, can_cut_power, crash_loop, cut_power,
+                     isolate, paused)
 from .load import Load, stock_load
-from .manual import ROOT, blocks_of, run_script, with_reserved_ports
-from .ports import is_listening, reserve_address, reserve_port
+from .manual import ROOT, blocks_of, run_page, run_script, with_reserved_ports
+from .ports import endpoint, is_listening, reserve_address, reserve_port
 from .processes import Process, execute, run, spawn, temporary_folder
-from .programs import HOST, KV, SERVE, SHARD_SERVER, WITNESS, Program
+from .programs import HOST, KV, LIVE_COUNTER, SERVE, SHARD_SERVER, WITNESS, Program
 from .relay import Relay
 from .server import Server
 
 __all__ = [
-    "ADD", "HOST", "IDS", "KV", "LEFT", "PATIENCE", "ROOT", "SERVE", "SHARD_SERVER", "WITNESS",
-    "Answer", "Client", "Cluster", "Json", "Load", "Process", "Program", "Redis", "Relay", "Server",
-    "SmallDisk", "Stream", "ask", "blocked_port", "blocks_of", "crash_loop", "execute", "expect",
-    "is_listening", "isolate", "paused", "reserve_address", "reserve_port", "run", "run_script",
-    "skip", "skip_all", "spawn", "stock_load", "temporary_folder", "until", "with_reserved_ports",
-    "write_access_file"]
+    "ADD", "HOST", "IDS", "KV", "LEFT", "LIVE_COUNTER", "PATIENCE", "ROOT", "SERVE", "SHARD_SERVER",
+    "WITNESS", "Answer", "Client", "Cluster", "Json", "Load", "LoopDisk", "Process", "Program",
+    "Redis", "Relay", "Server", "SmallDisk", "Stream", "ask", "blocked_port", "blocks_of",
+    "can_cut_power", "crash_loop", "cut_power", "endpoint", "execute", "expect", "is_listening",
+    "isolate", "paused", "reserve_address", "reserve_port", "run", "run_page", "run_script",
+    "run_unittests", "skip", "skip_all", "spawn", "stock_load", "temporary_folder", "until",
+    "with_reserved_ports", "write_access_file"]

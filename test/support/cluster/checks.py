@@ -3,6 +3,7 @@
 """Waiting for a condition, failing, and skipping."""
 import sys
 import time
+import unittest
 from collections.abc import Callable
 from typing import NoReturn, TypeVar
 
@@ -37,3 +38,11 @@ def skip(what: str) -> None:
 def skip_all(why: str) -> NoReturn:
     skip(why)
     sys.exit(77)
+
+
+def run_unittests(arguments: list[str]) -> NoReturn:
+    """Runs the test cases of the script, and reports those that are skipped."""
+    result = unittest.main(argv=[sys.argv[0], *arguments], exit=False).result
+    for case, why in result.skipped:
+        skip(f"{case.id()}: {why}")
+    sys.exit(0 if result.wasSuccessful() else 1)

@@ -55,7 +55,8 @@ class Client:
 
     def receive(self) -> Answer:
         self.response = self.connection.getresponse()
-        text = self.response.read().decode()
+        self.body = self.response.read()
+        text = self.body.decode(errors="replace")
         return self.response.status, json.loads(text) if text.startswith("{") else text
 
     def finish(self) -> Answer:
@@ -123,6 +124,9 @@ class Redis:
     def __init__(self, at: str) -> None:
         with socket.create_connection(endpoint(at), PATIENCE) as connection:
             self.file = connection.makefile("rwb")
+
+    def close(self) -> None:
+        self.file.close()
 
     def send(self, line: str) -> Self:
         self.file.write(line.encode() + b"\r\n")

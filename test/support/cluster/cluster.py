@@ -10,7 +10,8 @@ from collections.abc import Iterable, Iterator
 from typing import Self
 
 from .checks import PATIENCE, until
-from .processes import execute, temporary_folder
+from .manual import ROOT
+from .processes import execute, run, temporary_folder
 from .programs import Program
 from .relay import Relay
 from .server import Server
@@ -22,15 +23,18 @@ class Cluster(contextlib.ExitStack):
     """`cluster[id]` is a server, and iterating yields them all. They are not started yet.
 
     The end of a `with` block kills them, prints their logs after a failure, and deletes the folder
-    unless the caller has supplied it. `flags` are for every start of every server."""
+    unless the caller has supplied it. `flags` are for every start of every server. `parent`
+    is where the temporary folder is made."""
+    server_type = Server
 
     def __init__(self, binary: str | pathlib.Path, *flags: object, ids: Iterable[int] = IDS,
                  program: Program | None = None, folder: pathlib.Path | None = None,
-                 quoratectl: str | pathlib.Path = "", patience: float = PATIENCE) -> None:
+                 quoratectl: str | pathlib.Path = "", patience: float = PATIENCE,
+                 parent: str | None = None) -> None:
         super().__init__()
         self.binary, self.flags, self.program = os.path.abspath(binary), list(flags), program
         self.quoratectl, self.patience = os.path.abspath(quoratectl), patience
-        self.folder = folder or temporary_folder()
+        self.folder = folder or temporary_folder(parent)
         self.folder.mkdir(parents=True, exist_ok=True)
         if not folder:
             self.callback(shutil.rmtree, self.folder, ignore_errors=True)
@@ -46,8 +50,8 @@ class Cluster(contextlib.ExitStack):
 
     def add(self, id: int, binary: str = "", *flags: object) -> Server:
         """Prepares another server. It does not become a member by this."""
-        server = Server(binary or self.binary, id, *self.flags, *flags, folder=self.folder,
-                        program=self.program)
+        server = self.server_type(binary or self.binary, id, *self.flags, *flags,
+                                  folder=self.folder, program=self.program)
         server.patience = self.patience
         self.servers[id] = self.enter_context(server)
         return server
@@ -56,6 +60,12 @@ class Cluster(contextlib.ExitStack):
         self.flags += flags
         for server in self:
             server.flags += flags
+
+    def add_peer_tls(self) -> None:
+        tls = self.folder / "tls"
+        for id, server in self.servers.items():
+            run(ROOT / "example/certificates", tls, id, f"URI:quorate://any/{id}")
+            server.flags += ["--peer-tls", f"{tls}/{id}.crt,{tls}/{id}.key,{tls}/authority.crt"]
 
     def add_relays(self) -> dict[int, Relay]:
         """Puts a relay in front of each peer port. Call this before the first start."""

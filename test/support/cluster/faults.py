@@ -1,21 +1,27 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Pauses, crash loops, blocked ports and small disks. relay.py has delays and cut directions."""
+"""Pauses, crash loops, blocked ports, small disks and power cuts. relay.py has delays."""
 import contextlib
+import fcntl
 import os
 import pathlib
 import shutil
 import signal
+import struct
 import subprocess
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
+from .checks import skip, until
 from .load import Load
 from .ports import endpoint
-from .processes import Process, run
+from .processes import Process, execute, run, temporary_folder
 from .server import Server
 
 ISOLATED = "QUORATE_TEST_ISOLATED"
+EXT4_IOC_SHUTDOWN = 0x8004587D
+EXT4_GOING_FLAGS_NOLOGFLUSH = 2
+LOOP_MAJOR = 7
 
 
 @contextlib.contextmanager
@@ -98,3 +104,53 @@ class SmallDisk:
             yield
         finally:
             filler.unlink()
+
+
+class LoopDisk:
+    """Like SmallDisk, but the file system can lose everything that was not synced."""
+
+    def __init__(self, server: Server) -> None:
+        assert is_isolated(), "call can_cut_power() first"
+        self.path, self.image = pathlib.Path(f"{server.dir}.disk"), f"{server.dir}.image"
+        self.path.mkdir()
+        run("truncate", "-s", "2G", self.image)
+        run("mkfs.ext4", "-q", "-b", "4096", "-J", "size=16", self.image)
+        run("mount", "-o", "loop", self.image, self.path)
+        server.dir = self.path / "data"
+
+    def shut_down(self) -> None:
+        """From now on nothing reaches the device."""
+        root = os.open(self.path, os.O_RDONLY)
+        try:
+            if not self.path.is_mount() or os.major(os.fstat(root).st_dev) != LOOP_MAJOR:
+                raise AssertionError(f"{self.path} is not the test's own file system")
+            fcntl.ioctl(root, EXT4_IOC_SHUTDOWN, struct.pack("I", EXT4_GOING_FLAGS_NOLOGFLUSH))
+        finally:
+            os.close(root)
+
+    def remount(self) -> None:
+        """The kernel closes the files of a killed process a moment after its end."""
+        until("the disk is idle", lambda: execute("umount", self.path).returncode == 0)
+        run("mount", "-o", "loop", self.image, self.path)
+
+
+def can_cut_power() -> bool:
+    """Calls isolate(), and reports the skip if there can be no LoopDisk."""
+    probe = "truncate -s 16M image && mkfs.ext4 -q image && unshare -m mount -o loop image ."
+    if isolate() and execute("sh", "-c", probe, cwd=temporary_folder()).returncode == 0:
+        return True
+    skip("power cuts, which are only kills here: loop devices need root")
+    return False
+
+
+def cut_power(servers: Sequence[Server], disks: Sequence[LoopDisk]) -> None:
+    """Kills the servers. Those of the disks that they use lose what was not synced."""
+    used = [disk for disk in disks if any(s.dir.parent == disk.path for s in servers)]
+    for server in servers:
+        server.send_signal(signal.SIGKILL)
+    for disk in used:
+        disk.shut_down()
+    for server in servers:
+        server.kill()
+    for disk in used:
+        disk.remount()

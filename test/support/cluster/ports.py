@@ -6,24 +6,31 @@ import random
 import socket
 
 # Outgoing connections get higher ports. Otherwise a node that dials a dead peer could get that
-# peer's port, and connect to itself.
-PORTS = range(20000, 32000)
+# peer's port, and connect to itself. The directories in test/data/released name ports above 29000.
+PORTS = range(20000, 29000)
 
 
-def reserve_port(count: int = 1) -> int:
-    """Reserves consecutive ports until the script ends, and returns the first.
+def try_to_reserve(first: int, count: int = 1) -> bool:
+    """Reserves consecutive ports until the script ends, if all are free.
 
     SO_REUSEADDR is set only after binding. So a second reservation fails, here and in
     example/kv_client/free_ports.hpp, but a server, which sets it before binding, can listen."""
+    with contextlib.suppress(OSError), contextlib.ExitStack() as stack:
+        holders = [stack.enter_context(socket.socket()) for _ in range(count)]
+        for port, holder in enumerate(holders, first):
+            holder.bind(("127.0.0.1", port))
+            holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
+        for holder in holders:
+            holder.detach()
+        return True
+    return False
+
+
+def reserve_port(count: int = 1) -> int:
+    """Reserves any consecutive ports, and returns the first."""
     for _ in range(1000):
         first = random.SystemRandom().choice(PORTS)  # leaves a test's seeded sequence alone
-        with contextlib.suppress(OSError), contextlib.ExitStack() as stack:
-            holders = [stack.enter_context(socket.socket()) for _ in range(count)]
-            for port, holder in enumerate(holders, first):
-                holder.bind(("127.0.0.1", port))
-                holder.setsockopt(socket.SOL_SOCKET, socket.SO_REUSEADDR, 1)
-            for holder in holders:
-                holder.detach()
+        if try_to_reserve(first, count):
             return first
     raise AssertionError(f"there is no free port in {PORTS}")
 

@@ -33,8 +33,8 @@ wait
 class Scope:
     """A process group and a folder. A guard process removes both, however the script ends."""
 
-    def __init__(self) -> None:
-        self.folder = pathlib.Path(tempfile.mkdtemp(prefix="quorate."))
+    def __init__(self, parent: str | None = None) -> None:
+        self.folder = pathlib.Path(tempfile.mkdtemp(prefix="quorate.", dir=parent)).resolve()
         self.children: list[subprocess.Popen[Any]] = []
         self.guard = subprocess.Popen(
             ["bash", "-c", GUARD, "guard", self.folder], stdin=subprocess.PIPE,
@@ -54,19 +54,19 @@ class Scope:
 
 
 @functools.cache
-def script_scope() -> Scope:
-    scope = Scope()
+def script_scope(parent: str | None) -> Scope:
+    scope = Scope(parent)
     atexit.register(scope.close)
     return scope
 
 
-def temporary_folder() -> pathlib.Path:
-    return pathlib.Path(tempfile.mkdtemp(prefix="", dir=script_scope().folder))
+def temporary_folder(parent: str | None = None) -> pathlib.Path:
+    return pathlib.Path(tempfile.mkdtemp(prefix="", dir=script_scope(parent).folder))
 
 
 def spawn(*command: object, **options: Any) -> subprocess.Popen[Any]:  # noqa: ANN401
     """Takes the options of Popen. The process and its descendants end with the script."""
-    return script_scope().spawn(*command, **options)
+    return script_scope(None).spawn(*command, **options)
 
 
 def execute(*command: object, seconds: float = 3 * PATIENCE,
@@ -112,8 +112,8 @@ class Process:
         assert not self.is_running(), f"{self.process.args!r} is still running"
         with self.log.open("ab") as log:
             self.log_offset = log.tell()
-            self.process = spawn(*command, env=os.environ | self.environment,
-                                 **{"stdout": log, "stderr": log, **options})
+            defaults = {"stdout": log, "stderr": log, "env": os.environ | self.environment}
+            self.process = spawn(*command, **defaults | options)
         self.is_expected_to_run = True
         return self
 
@@ -179,6 +179,12 @@ class Process:
 
     def resident_bytes(self) -> int:
         return int(self.proc("statm").read_text().split()[1]) * os.sysconf("SC_PAGESIZE")
+
+    def peak_mib(self) -> int:
+        return int(self.proc("status").read_text().split("VmHWM:")[1].split()[0]) >> 10
+
+    def forget_peak(self) -> None:
+        self.proc("clear_refs").write_text("5")
 
     def descriptors(self) -> list[str]:
         found = []

@@ -10,7 +10,13 @@ if TYPE_CHECKING:
 
 
 def answers_ready(server: "Server") -> bool:
-    return server.ask("/ready")[0] == 200
+    """A witness serves no clients, so its /ready never succeeds."""
+    status, text = server.ask("/ready")
+    return status == 200 or "working witness" in text
+
+
+def is_open(server: "Server") -> bool:
+    return server.status().get("state") in ("waiting", "running")
 
 
 class Program(NamedTuple):
@@ -22,11 +28,12 @@ class Program(NamedTuple):
 NODE = "--id {id} --dir {dir} --peer {peer}"
 SERVE = Program(NODE + " --client {at}")
 KV = Program(NODE + " --admin {at} --client {redis_at}")
-WITNESS = Program(NODE + " --admin {at}", lambda server: server.status().get("ready"))
+WITNESS = Program(NODE + " --admin {at}")
 HOST = Program(NODE + " --client {at}", has_bootstrap=False)
 SHARD_SERVER = Program(NODE + " --listen {at}", has_bootstrap=False)  # works in every release
+LIVE_COUNTER = Program("{id} {dir} {peer} {at}", is_open, has_bootstrap=False)
 BY_NAME = {"kv": KV, "kv_rocksdb": KV, "quorate_witness": WITNESS, "shard_server": SHARD_SERVER,
-           "large_store": HOST}
+           "large_store": HOST, "live_counter": LIVE_COUNTER}
 
 
 def program_of(binary: str) -> Program:

@@ -1,6 +1,7 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """One server, with its addresses, its directory and its log."""
+import contextlib
 import os
 import pathlib
 import shutil
@@ -9,7 +10,7 @@ import subprocess
 from typing import Self
 
 from .checks import until
-from .clients import Answer, Client, Json, ask
+from .clients import Answer, Client, Json, Redis, ask
 from .ports import reserve_address
 from .processes import Process, execute, temporary_folder
 from .programs import WITNESS, Program, program_of
@@ -95,6 +96,14 @@ class Server(Process):
     def files(self) -> dict[pathlib.Path, bytes]:
         return {file: file.read_bytes() for file in self.dir.rglob("*") if file.is_file()}
 
+    def disk_mib(self) -> int:
+        blocks = 0
+        for folder, _, names in os.walk(self.dir):
+            for name in names:
+                with contextlib.suppress(FileNotFoundError):
+                    blocks += os.stat(f"{folder}/{name}").st_blocks
+        return blocks >> 11
+
     # ---- requests, with the options of Client.send
 
     def send(self, path: str, body: object = None, **options: Json) -> Client:
@@ -134,3 +143,8 @@ class Server(Process):
         samples = [line.split()[-1] for line in text.splitlines() if line.startswith(starts)]
         assert samples, f"{self} has no metric {name}"
         return sum(map(float, samples))
+
+    def redis(self, command: str) -> str:
+        """The first line of the reply of kv."""
+        with contextlib.closing(Redis(self.redis_at)) as client:
+            return client.send(command).receive().strip()
