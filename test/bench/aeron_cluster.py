@@ -5,25 +5,14 @@
 Their idle threads keep the CPUs busy, so the processes exist only while they are measured."""
 import contextlib
 import pathlib
-import random
-import socket
 import subprocess
 import tempfile
 from collections.abc import Sequence
 
+from cluster import reserve_port, spawn
+
 SOURCE = pathlib.Path(__file__).resolve().parent / "aeron/Load.java"
 OPENED = ["jdk.internal.misc", "sun.nio.ch", "java.util.zip"]
-
-
-def free_port_base() -> int:
-    """Member n uses the UDP ports from 100 * n + 1 to 100 * n + 5 above the base."""
-    for _ in range(100):
-        base = random.randrange(20000, 32000)
-        with contextlib.suppress(OSError), contextlib.ExitStack() as held:
-            for port in (base + 100 * n + k for n in range(3) for k in range(1, 6)):
-                held.enter_context(socket.socket(type=socket.SOCK_DGRAM)).bind(("127.0.0.1", port))
-            return base
-    raise SystemExit("bench: no free UDP ports for Aeron")
 
 
 def measure(jar: str, directory: str, widths: Sequence[int], seconds: str,
@@ -36,10 +25,12 @@ def measure(jar: str, directory: str, widths: Sequence[int], seconds: str,
         java = ["java", *(f"--add-opens=java.base/{name}=ALL-UNNAMED" for name in OPENED),
                 "-XX:+UseSerialGC", "-Dagrona.disable.bounds.checks=true", f"-Didle={idle}",
                 f"-Dmemory={memory}", "-cp", f"{jar}:{data}", "Load"]
-        base = str(free_port_base())
+        # Member n uses the UDP ports from 100 * n + 1 to 100 * n + 5 above the base. Reserving the
+        # TCP ports with those numbers keeps other runs away from them.
+        base = str(reserve_port(206))
         for member in "012":
-            process = stack.enter_context(subprocess.Popen(
-                [*java, "node", member, base, data], stdout=subprocess.DEVNULL))
+            process = stack.enter_context(
+                spawn(*java, "node", member, base, data, stdout=subprocess.DEVNULL))
             stack.callback(process.kill)
         out = subprocess.check_output([*java, "client", base, seconds, *map(str, widths)],
                                       text=True, timeout=300)

@@ -15,12 +15,10 @@ import tempfile
 import time
 from collections.abc import Iterator, Sequence
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "servers/groups"))
-import lock_services  # noqa: E402
-from groups import REST_PERIOD, Parts, cpu_seconds  # noqa: E402
-from hosts import (  # noqa: E402
-    Failure, Host, ask_all, each, start_all, three_hosts, total, wait_for_rest, wait_until)
+import lock_services
+from cluster import until
+from groups import REST_PERIOD, Parts, cpu_seconds
+from hosts import Host, ask_all, each, start_all, three_hosts, total, wait_for_rest
 
 Figures = dict[str, float]
 
@@ -36,7 +34,7 @@ FIRED_PER_SECOND_MIN = 20_000  # a leader that takes the deadline for stuck fire
 
 def arm(host: Host, count: int, first: float, step: float = 0, pause: float = 0) -> None:
     """Asks for deadlines from the time.monotonic() `first` on. The caller reads the answer."""
-    host.send("arm", count, *(round(seconds * 1e9) for seconds in (pause, first, step)))
+    host.tell("arm", count, *(round(seconds * 1e9) for seconds in (pause, first, step)))
 
 
 def arm_all(hosts: Sequence[Host], due: float) -> None:
@@ -57,7 +55,7 @@ def fired(hosts: Sequence[Host]) -> int:
 
 
 def leader_of(nodes: Sequence[Host]) -> Host:
-    wait_until(lambda: total(nodes, "leading") == 1, "a leader", pause=0.05)
+    until("a leader", lambda: total(nodes, "leading") == 1, pause=0.05)
     return nodes[each(nodes, "leading").index(1)]
 
 
@@ -69,9 +67,9 @@ def load(nodes: Sequence[Host], width: int, seconds: float) -> tuple[float, floa
     """Returns the writes per second, and the microseconds of CPU time for each."""
     leader = leader_of(nodes)
     before = cpu_seconds(nodes)
-    leader.ask("load", width)
+    leader.call("load", width)
     time.sleep(seconds)
-    answer = leader.ask("finish")
+    answer = leader.call("finish")
     return rate(answer), (cpu_seconds(nodes) - before) * 1e6 / answer["writes"]
 
 
@@ -83,17 +81,16 @@ class Bench(Parts):
     @contextlib.contextmanager
     def cluster(self, kind: str) -> Iterator[list[Host]]:
         program = str(self.given.bin / "bench_deadlines")
-        with (tempfile.TemporaryDirectory(prefix="quorate-bench.", dir=self.given.dir) as root,
-              three_hosts(program, pathlib.Path(root)) as hosts):
+        with three_hosts(program, self.given.dir) as hosts:
             for host in hosts:
-                host.command.append(kind)
+                host.flags.append(kind)
             start_all(hosts)
             yield hosts
 
     @contextlib.contextmanager
     def resting(self, groups: int) -> Iterator[list[Host]]:
         with self.cluster("host") as hosts:
-            hosts[0].ask("create", groups)
+            hosts[0].call("create", groups)
             wait_for_rest(hosts, groups)
             yield hosts
 
@@ -101,7 +98,7 @@ class Bench(Parts):
         with self.cluster("timed") as nodes:
             leader = leader_of(nodes)
             self.report_delay("an idle node", leader, SAMPLES)
-            leader.ask("load", 64)
+            leader.call("load", 64)
             self.report_delay("a node with 64 writes in flight", leader, SAMPLES)
         with self.resting(3 * SAMPLES) as hosts:
             self.report_delay("resting groups", hosts[0], each(hosts, "leading")[0])
@@ -114,8 +111,8 @@ class Bench(Parts):
         arm(leader, count, first, step, pause)
         commit = leader.answer()
         sleep_until(first + count * step)
-        wait_until(lambda: fired([leader]) == before + count, "all deadlines", 30)
-        late = leader.ask("delays")
+        until("all deadlines", lambda: fired([leader]) == before + count, 30)
+        late = leader.call("delays")
         self.report(f"{what}: a deadline fires after {late['p50_ms']:.2f} / {late['p99_ms']:.2f} "
                     f"ms (p50 / p99; {late['min_ms']:.2f} to {late['max_ms']:.2f}); a commit takes "
                     f"{commit['p50_ms']:.2f} / {commit['p99_ms']:.2f} ms",
@@ -167,7 +164,7 @@ class Bench(Parts):
             wait_for_rest(hosts, groups)
             busy, stamps = self.idle_minute(hosts)
         if stamps - quiet_stamps < share * groups:
-            raise Failure(f"the two minutes had {quiet_stamps} and {stamps} stamps")
+            raise AssertionError(f"the two minutes had {quiet_stamps} and {stamps} stamps")
         cost = (busy - quiet) / (stamps - quiet_stamps)
         self.report(f"{groups:,} groups, {quiet_stamps} stamps in a minute: "
                     f"{quiet / REST_PERIOD:.2%} of a core at the busiest host")
@@ -193,10 +190,9 @@ class Bench(Parts):
             due = time.monotonic() + 2 + groups / 2500
             arm_all(hosts, due)
             wait_for_rest(hosts, groups)
-            if due < time.monotonic():
-                raise Failure("the groups did not rest before their deadlines; the system is busy")
+            assert time.monotonic() <= due, "the groups did not rest in time; the system is busy"
             sleep_until(due)
-            wait_until(lambda: fired(hosts) == groups, "all deadlines", 60)
+            until("all deadlines", lambda: fired(hosts) == groups, 60, pause=0.2)
             wait_for_rest(hosts, groups)
             rested = time.monotonic() - due
             delays = ask_all(hosts, "delays")
@@ -211,28 +207,28 @@ class Bench(Parts):
         many = self.given.pending
         with self.cluster("timed") as nodes:
             leader = leader_of(nodes)
-            terms = leader.ask("status")["terms"]
-            few_rate = rate(leader.ask("fill", 200_000, 1000))
+            terms = leader.call("status")["terms"]
+            few_rate = rate(leader.call("fill", 200_000, 1000))
             empty = leader.resident_bytes()
-            leader.ask("fill", many, many)
+            leader.call("fill", many, many)
             size = (leader.resident_bytes() - empty) / many
-            many_rate = rate(leader.ask("fill", 200_000, many))
+            many_rate = rate(leader.call("fill", 200_000, many))
             self.report(f"writes that set a deadline, 256 in flight: {few_rate:,.0f}/s with 1,000 "
                         f"pending, {many_rate:,.0f}/s with {many:,}; {size:.0f} bytes for each")
-            leader.ask("skip")
-            began, entries = time.monotonic(), leader.ask("status")["entries"]
-            with contextlib.suppress(Failure):  # the report says how many are left
-                wait_until(lambda: fired(nodes) == many, "all", 1 + many / FIRED_PER_SECOND_MIN,
-                           pause=0.05)
+            leader.call("skip")
+            began, entries = time.monotonic(), leader.call("status")["entries"]
+            with contextlib.suppress(AssertionError):  # the report says how many are left
+                until("all", lambda: fired(nodes) == many, 1 + many / FIRED_PER_SECOND_MIN,
+                      pause=0.05)
             took, count = time.monotonic() - began, fired(nodes)
-            stamps = leader.ask("status")["entries"] - entries
+            stamps = leader.call("status")["entries"] - entries
             terms = max(each(nodes, "terms")) - terms
             self.report(f"all are due together: {count:,} fire in {took:.1f} s, with {stamps:,} "
                         f"stamps; {terms} new terms",
                         count == many and terms == 0,
                         f"all, at {FIRED_PER_SECOND_MIN:,} a second or more, and no election")
             for count in 1000, many:
-                times = leader.ask("operations", count)
+                times = leader.call("operations", count)
                 self.report(f"the container alone with {count:,} deadlines, ns for each: "
                             + ", ".join(f"{name} {ns:,.0f}" for name, ns in times.items()))
 

@@ -10,18 +10,14 @@ import argparse
 import collections
 import contextlib
 import dataclasses
-import pathlib
 import signal
 import statistics
-import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterator, Sequence
 
-sys.dont_write_bytecode = True
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "servers/groups"))
-from hosts import (  # noqa: E402
-    Failure, Host, ask_all, each, start_all, three_hosts, total, wait_for_rest, wait_until)
+from cluster import skip, until
+from hosts import PATIENCE, Host, ask_all, each, start_all, three_hosts, total, wait_for_rest
 
 MANY = 10_000
 COMPARED = 1000
@@ -95,9 +91,10 @@ def resident_kib(hosts: Sequence[Host]) -> float:
 
 
 def wait_for_leaders(hosts: Sequence[Host], groups: int) -> None:
-    wait_until(lambda: total(hosts, "groups") == len(hosts) * groups
-               and total(hosts, "leading") == groups and total(hosts, "leaderless") == 0,
-               "leaders", pause=0.05)
+    until("leaders",
+          lambda: total(hosts, "groups") == len(hosts) * groups
+          and total(hosts, "leading") == groups and total(hosts, "leaderless") == 0, PATIENCE,
+          pause=0.05)
 
 
 def kill_all(hosts: Sequence[Host]) -> None:
@@ -119,7 +116,7 @@ def p99(histogram: collections.Counter[str]) -> int:
         above -= histogram[value]
         if above < 0:
             return int(value)
-    raise Failure("no write was acknowledged")
+    raise AssertionError("no write was acknowledged")
 
 
 def load(hosts: Sequence[Host]) -> Load:
@@ -127,7 +124,7 @@ def load(hosts: Sequence[Host]) -> Load:
     leading = each(hosts, "leading")
     before, began = cpu_seconds(hosts), time.monotonic()
     for host, count in zip(hosts, leading, strict=True):
-        host.ask("load_led", round(WRITES_IN_FLIGHT * count / max(1, sum(leading))))
+        host.call("load_led", round(WRITES_IN_FLIGHT * count / max(1, sum(leading))))
     time.sleep(LOAD_SECONDS)
     outcomes = counts(hosts, "finish")
     took, used = time.monotonic() - began, cpu_seconds(hosts) - before
@@ -160,7 +157,7 @@ class Parts:
             print(f"{part.replace('_', ' ')}:", flush=True)
             try:
                 getattr(self, part)()
-            except Failure as failure:
+            except AssertionError as failure:
                 self.report(f"{part}: {failure}", False, "it ends")
         print("Short of its target:", *(self.shortfalls or ["nothing"]), sep="\n  ")
 
@@ -177,15 +174,14 @@ class Bench(Parts):
 
     @contextlib.contextmanager
     def empty_hosts(self, library: Library, **options: int) -> Iterator[list[Host]]:
-        with (tempfile.TemporaryDirectory(prefix="quorate-bench.", dir=self.directory) as root,
-              three_hosts(library.server, pathlib.Path(root), **options) as hosts):
+        with three_hosts(library.server, self.directory, **options) as hosts:
             start_all(hosts)
             yield hosts
 
     @contextlib.contextmanager
     def resting(self, groups: int, **options: int) -> Iterator[list[Host]]:
         with self.empty_hosts(self.quorate, **options) as hosts:
-            hosts[0].ask("create", groups)
+            hosts[0].call("create", groups)
             wait_for_rest(hosts, groups)
             yield hosts
 
@@ -200,7 +196,7 @@ class Bench(Parts):
 
     def create(self, hosts: list[Host], groups: int) -> None:
         empty = resident_kib(hosts)
-        took = seconds_of(lambda: hosts[0].ask("create", groups))
+        took = seconds_of(lambda: hosts[0].call("create", groups))
         self.report_rest(hosts, groups, f"creating {groups:,} groups", took)
         size = (resident_kib(hosts) - empty) / groups
         self.report(f"{size:.1f} KiB for each idle replica, "
@@ -224,11 +220,12 @@ class Bench(Parts):
         with self.resting(1000) as hosts:
             self.report_idle(hosts, "1,000 idle groups", 1)
             hosts.pop(0).kill()
-            wait_until(lambda: total(hosts, "leading") == 1000, "leaders")
+            until("leaders", lambda: total(hosts, "leading") == 1000, PATIENCE)
             wait_for_rest(hosts, 1000)
             self.report_idle(hosts, "1,000 idle groups, one host down", 1)
             hosts.pop(0).kill()
-            wait_until(lambda: total(hosts, "leaderless") == 1000, "the end of all leaderships")
+            until("the end of all leaderships", lambda: total(hosts, "leaderless") == 1000,
+                  PATIENCE)
             self.report_idle(hosts, "1,000 idle groups, two hosts down", 1)
 
     def spread(self) -> None:
@@ -240,7 +237,7 @@ class Bench(Parts):
     def life_cycle(self) -> None:
         with self.empty_hosts(self.quorate) as hosts:
             self.create(hosts, MANY)
-            took = seconds_of(lambda: hosts[2].ask("stop"))
+            took = seconds_of(lambda: hosts[2].call("stop"))
             self.report(f"stopping one host: {took:.1f} s; "
                         f"the others then lead {total(hosts[:2], 'leading'):,} groups")
             hosts[2].kill()
@@ -256,14 +253,14 @@ class Bench(Parts):
 
     def fail_over(self, how: signal.Signals) -> None:
         with self.resting(MANY) as (victim, *others):
-            last = victim.ask("led")[-1]  # the last one to hear of the lost link
+            last = victim.call("led")[-1]  # the last one to hear of the lost link
             began = time.monotonic()
             victim.process.send_signal(how)
-            others[0].ask("write", last)
+            others[0].call("write", last)
             took = time.monotonic() - began
             self.report(f"{how.name}: a group of that leader commits after {took:.1f} s",
                         took <= 3, "3 s")
-            wait_until(lambda: total(others, "leading") == MANY, "leaders")
+            until("leaders", lambda: total(others, "leading") == MANY, PATIENCE, pause=0.2)
             took = time.monotonic() - began
             self.report(f"{how.name}: all {MANY:,} groups have leaders after {took:.1f} s",
                         took <= 10, "10 s")
@@ -294,7 +291,7 @@ class Bench(Parts):
                  (f"{OFFERED:,} writes a second for {LOAD_SECONDS} s", hosts,
                   ("offer", OFFERED // 3, LOAD_SECONDS))]
         for what, callers, command in loads:
-            terms, connections = hosts[0].ask("terms"), sockets(hosts)
+            terms, connections = hosts[0].call("terms"), sockets(hosts)
             began = time.monotonic()
             ask_all(callers, *command)
             try:
@@ -302,11 +299,11 @@ class Bench(Parts):
                 outcomes = counts(callers, "finish")
                 end = f"{described(outcomes)}; all rest after {time.monotonic() - began:.1f} s"
                 is_served = set(outcomes) <= {"acknowledged", "queue_full"}
-            except Failure:
+            except AssertionError:
                 end = (f"{RECOVERY_SECONDS} s later {total(hosts, 'in_flight'):,} writes are "
                        f"pending and {total(hosts, 'leaderless'):,} replicas have no leader")
                 is_served = False
-            terms = hosts[0].ask("terms") - terms
+            terms = hosts[0].call("terms") - terms
             closed = len(connections - sockets(hosts))
             self.report(f"{groups:,} groups, {what}: {end}; {terms:,} new terms, "
                         f"{closed} sockets closed",
@@ -323,8 +320,8 @@ class Bench(Parts):
 
     def compare(self, turn: Callable[[Library], dict[Figure, float]], turns: int) -> None:
         if not self.dragonboat:
-            self.report("skipped: there is no dragonboat server. test/bench/run builds it if Go "
-                        "is installed and can download its modules.")
+            skip("there is no dragonboat server. test/bench/run builds it if Go "
+                 "is installed and can download its modules.")
             return
         results = [(turn(self.quorate), turn(self.dragonboat)) for _ in range(turns)]
         self.report(f"{COMPARED:,} groups; medians of {turns} turn(s):")
@@ -361,7 +358,7 @@ class Bench(Parts):
             many = settle_and_load(hosts)
             leading = each(hosts, "leading")
             hosts.pop(leading.index(max(leading))).kill()
-            failover = seconds_of(lambda: hosts[0].ask("write_all"))
+            failover = seconds_of(lambda: hosts[0].call("write_all"))
         with self.empty_hosts(library) as hosts:
             library.create(hosts, 1)
             one = settle_and_load(hosts)

@@ -6,7 +6,7 @@ with a tenth of it.
 
   test/bench/kv_growth.py BIN [fill] [keys] [clients] [values]
 
-BIN has release builds of kv, kv_client and bench_kv_floor. The parts are:
+BIN has release builds of kv and bench_kv_floor. The parts are:
 
   fill      the time to write a million keys, and ten million
   keys      SET and GET with these keys, a snapshot, and a restart
@@ -30,8 +30,9 @@ import tempfile
 import time
 from collections.abc import Iterator
 
+from cluster import Cluster, until
 from kv_load import Load, medians
-from snapshots import Client, Server, leader_of, start_three, until
+from snapshots import Client, info
 
 AIM = 11
 # For each part: its larger load, and the field of which the smaller load has a tenth.
@@ -49,12 +50,12 @@ FILLS_IN_FLIGHT = 8
 Times = dict[str, float]  # seconds, by what took them
 
 
-def fill(port: str, load: Load) -> None:
+def fill(at: str, load: Load) -> None:
     """Writes each key that redis-benchmark may draw, about 100 KB with each MSET."""
     value = b"x" * load.value_bytes
     pair = b"$16\r\nkey:%%012d\r\n$%d\r\n%s\r\n" % (len(value), value)
     step = max(1, FILL_BYTES // load.value_bytes)
-    client, in_flight = Client(port), 0
+    client, in_flight = Client(at), 0
     for first in range(0, load.keys, step):
         keys = range(first, min(first + step, load.keys))
         head = b"*%d\r\n$4\r\nMSET\r\n" % (1 + 2 * len(keys))
@@ -67,39 +68,39 @@ def fill(port: str, load: Load) -> None:
         client.expect_ok()
 
 
-def wait_for_snapshots(nodes: list[Server]) -> None:
-    until(lambda: all(n.info().get("rdb_bgsave_in_progress") == "0" for n in nodes), 300,
-          "the snapshots that writes have begun")
+def wait_for_snapshots(nodes: Cluster) -> None:
+    until("the snapshots that writes have begun",
+          lambda: all(info(n).get("rdb_bgsave_in_progress") == "0" for n in nodes), 300)
 
 
-def measure_snapshot_and_restart(nodes: list[Server]) -> Times:
-    leader = leader_of(nodes)
+def measure_snapshot_and_restart(nodes: Cluster) -> Times:
+    leader = nodes.leader()
     follower = next(n for n in nodes if n is not leader)
-    client = Client(follower.client)
+    client = Client(follower.redis_at)
     begin = time.monotonic()
     client.socket.sendall(b"SAVE\r\n")
     client.expect_ok()
     took = time.monotonic() - begin
-    print(f"  a snapshot of {int(follower.info()['snapshot_bytes']) >> 20} MiB takes {took:.1f} s")
+    print(f"  a snapshot of {int(info(follower)['snapshot_bytes']) >> 20} MiB takes {took:.1f} s")
     follower.stop()
-    commit = int(leader.info()["commit"])
+    commit = int(info(leader)["commit"])
     begin = time.monotonic()
     follower.start()
-    until(lambda: int(follower.info().get("applied", 0)) >= commit, 300, "the restart")
+    until("the restart", lambda: int(info(follower).get("applied", 0)) >= commit, 300, pause=0.05)
     restart = time.monotonic() - begin
     print(f"  a restart from it takes {restart:.1f} s, "
-          f"and the server then has {follower.info()['used_memory_human']}iB")
+          f"and the server then has {info(follower)['used_memory_human']}iB")
     return {"a snapshot": took, "a restart": restart}
 
 
-def measure_requests(nodes: list[Server], load: Load, options: argparse.Namespace) -> Times:
+def measure_requests(nodes: Cluster, load: Load, options: argparse.Namespace) -> Times:
     """Returns the time in which each client gets one reply."""
-    leader = leader_of(nodes)
+    leader = nodes.leader()
     leader.forget_peak()
     times = {}
     for command in ("get", "set"):
         each = dataclasses.replace(load, command=command)
-        f = medians(each.measure(leader.client, options.seconds) for _ in range(options.rounds))
+        f = medians(each.measure(leader.redis_at, options.seconds) for _ in range(options.rounds))
         print(f"  {each.name()} {f.per_second:9,.0f} per second, p50 {f.p50_ms:.2f} ms, "
               f"p99 {f.p99_ms:.2f} ms; the leader has at most {leader.peak_mib()} MiB")
         times[command.upper()] = load.clients / f.per_second
@@ -108,14 +109,9 @@ def measure_requests(nodes: list[Server], load: Load, options: argparse.Namespac
 
 
 @contextlib.contextmanager
-def new_servers(options: argparse.Namespace) -> Iterator[list[Server]]:
-    with tempfile.TemporaryDirectory(prefix="quorate-growth.", dir=options.dir) as data:
-        nodes = start_three(options.bin.resolve(), pathlib.Path(data))
-        try:
-            yield nodes
-        finally:
-            for node in nodes:
-                node.stop()
+def new_servers(options: argparse.Namespace) -> Iterator[Cluster]:
+    with Cluster(options.bin / "kv", parent=options.dir) as nodes:
+        yield nodes.bootstrap()
 
 
 def measure_floor(load: Load, batch: int, overwrites: int, options: argparse.Namespace) -> Times:
@@ -131,9 +127,9 @@ def measure_floor(load: Load, batch: int, overwrites: int, options: argparse.Nam
 
 def measure_fill(load: Load, options: argparse.Namespace) -> Times:
     with new_servers(options) as nodes:
-        port = leader_of(nodes).client
+        at = nodes.leader().redis_at
         begin = time.monotonic()
-        fill(port, load)
+        fill(at, load)
         times = {"filling": time.monotonic() - begin}
     times |= measure_floor(load, FILLS_IN_FLIGHT * FILL_BYTES // load.value_bytes, 0, options)
     print(f"{load.keys:,} keys:", ", ".join(f"{what} {s:.2f} s" for what, s in times.items()))
@@ -143,7 +139,7 @@ def measure_fill(load: Load, options: argparse.Namespace) -> Times:
 def measure_load(part: str, load: Load, options: argparse.Namespace) -> Times:
     print(f"{load.keys:,} keys of {load.value_bytes:,} bytes, {load.clients:,} clients:")
     with new_servers(options) as nodes:
-        fill(leader_of(nodes).client, load)
+        fill(nodes.leader().redis_at, load)
         wait_for_snapshots(nodes)
         times = measure_requests(nodes, load, options)
         if part == "keys":

@@ -8,6 +8,8 @@ import subprocess
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from cluster import endpoint
+
 
 class Figures(NamedTuple):
     per_second: float
@@ -26,20 +28,21 @@ class Load:
     def name(self) -> str:
         return f"{self.command.upper()}, {self.at_once:2} at once"
 
-    def run(self, port: str, requests: int) -> Figures:
+    def run(self, at: str, requests: int) -> Figures:
         """Sends so many requests. An error reply ends the program."""
-        words = ["redis-benchmark", "--csv", "-p", port, "-t", self.command, "-n", requests,
-                 "-c", self.clients, "-P", self.at_once, "-r", self.keys, "-d", self.value_bytes]
+        words = ["redis-benchmark", "--csv", "-p", endpoint(at)[1], "-t", self.command,
+                 "-n", requests, "-c", self.clients, "-P", self.at_once, "-r", self.keys,
+                 "-d", self.value_bytes]
         out = subprocess.run(list(map(str, words)), stdout=subprocess.PIPE, text=True, check=True,
                              timeout=600).stdout
         row = next(csv.DictReader(out.splitlines()))
         return Figures(*(float(row[name]) for name in ("rps", "p50_latency_ms", "p99_latency_ms")))
 
-    def measure(self, port: str, seconds: float) -> Figures:
+    def measure(self, at: str, seconds: float) -> Figures:
         """Runs for about so long; a short run before it finds the rate."""
         least = 4 * self.clients * self.at_once
-        trial = self.run(port, max(least, min(20_000, (16 << 20) // self.value_bytes)))
-        return self.run(port, max(least, int(trial.per_second * seconds)))
+        trial = self.run(at, max(least, min(20_000, (16 << 20) // self.value_bytes)))
+        return self.run(at, max(least, int(trial.per_second * seconds)))
 
 
 def medians(rounds: Iterable[Figures]) -> Figures:

@@ -5,25 +5,20 @@
 Each client is a Python process that uses HTTP and JSON, at the leader. quorate gets two kinds: the
 example's own, which polls while the queue moves, and one that only waits for watches."""
 import ctypes
-import http.client
-import json
 import multiprocessing
 import os
 import pathlib
 import signal
 import statistics
-import sys
 import time
 import uuid
 from base64 import b64encode
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from hosts import Failure
-from service import Clusters
-
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "example/locks"))
+from cluster import Client, skip
 from lock import Lock
+from service import Clusters
 
 SHORT_LEASE = 2  # seconds; the least that etcd grants with its default timeouts
 LONG_LEASE = 60  # outlasts a measurement, so it needs no renewal
@@ -39,16 +34,12 @@ forking = multiprocessing.get_context("fork")
 
 class Connection:
     def __init__(self, address: str) -> None:
-        self.server = http.client.HTTPConnection(address, timeout=30)
+        self.server = Client(address)
 
     def post(self, path: str, **fields: object) -> Any:  # noqa: ANN401
-        self.server.request("POST", path, json.dumps(fields).encode(),
-                            {"Content-Type": "application/json"})
-        response = self.server.getresponse()
-        body = response.read()
-        if response.status != 200:
-            raise Failure(f"{path}: status {response.status}: {body.decode()}")
-        return json.loads(body)
+        status, answer = self.server.send(path, fields).receive()
+        assert status == 200, f"{path}: status {status}: {answer}"
+        return answer
 
 
 class ExampleLock(Lock):
@@ -73,7 +64,7 @@ class WatchedLock(Connection):
 
     def renew(self) -> None:
         if not self.post("/v1/commands/renew", lock=self.name, id=self.id)["result"]:
-            raise Failure("a lease has ended before its renewal")
+            raise AssertionError("a lease has ended before its renewal")
 
     def release(self) -> None:
         self.post("/v1/commands/release", lock=self.name, id=self.id)
@@ -85,8 +76,7 @@ class EtcdLock(Connection):
     def __init__(self, address: str, name: str, lease: int) -> None:
         super().__init__(address)
         granted = self.post("/v3/lease/grant", TTL=lease)
-        if int(granted["TTL"]) != lease:
-            raise Failure(f"etcd has granted a lease of {granted['TTL']} s instead of {lease} s")
+        assert int(granted["TTL"]) == lease, f"etcd has granted {granted['TTL']} s, not {lease} s"
         self.name, self.lease, self.key = b64encode(name.encode()).decode(), granted["ID"], ""
 
     def acquire(self) -> None:
@@ -94,7 +84,7 @@ class EtcdLock(Connection):
 
     def renew(self) -> None:
         if "TTL" not in self.post("/v3/lease/keepalive", ID=self.lease)["result"]:
-            raise Failure("a lease has ended before its renewal")
+            raise AssertionError("a lease has ended before its renewal")
 
     def release(self) -> None:
         self.post("/v3/lock/unlock", key=self.key)
@@ -113,7 +103,7 @@ def run_all(work: Callable[[int], None], exit_codes: Sequence[int]) -> None:
         for client in clients:
             client.join(max(0, end - time.monotonic()))
         if [client.exitcode for client in clients] != list(exit_codes):
-            raise Failure("a client has failed or hangs")
+            raise AssertionError("a client has failed or hangs")
     finally:
         for client in clients:
             if client.is_alive():
@@ -182,7 +172,7 @@ def compare(locks: pathlib.Path, etcd: str | None, directory: str) -> Iterator[s
             version = Connection(theirs).post("/v3/maintenance/status")["version"]
             yield f"etcd {version}"
         else:
-            yield "etcd is left out; name its binary with --etcd"
+            skip("etcd: name its binary with --etcd")
         for contenders in CONTENDERS:
             rounds = [[handovers_per_second(make, contenders) for make in services.values()]
                       for _ in range(ROUNDS)]

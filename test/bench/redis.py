@@ -3,7 +3,7 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Compares three kv servers with one unreplicated Redis that syncs each write.
 
-  test/bench/redis.py BIN [--before BIN]   BIN has release builds of kv and kv_client
+  test/bench/redis.py BIN [--before BIN]   BIN has a release build of kv
 
 It needs Debian's redis-tools. 64 clients write and read 100 bytes, each with 1 and then 16 requests
 in flight. The servers are measured in turn, several times. The table shows the medians, and results
@@ -12,58 +12,44 @@ import argparse
 import contextlib
 import pathlib
 import shutil
-import subprocess
 import sys
-import tempfile
 
+from cluster import Cluster, Process, endpoint, reserve_address, temporary_folder
 from kv_load import Load, medians
-from snapshots import Client, leader_of, start_three, until
 
 LOADS = [Load(command, at_once) for command in ("set", "get") for at_once in (1, 16)]
 TARGETS = {"set": 0.75, "get": 0.9}  # the least rate of kv, as a share of that of Redis
 
 
-def answers(port):
-    try:
-        return Client(port).call("PING") == "PONG"
-    except OSError:
-        return False
-
-
 def start_redis(binary, data, at_end):
-    """Gives a function that tells the port.
+    """Gives a function that returns the address.
 
     Debian's package redis-server would start a service. It has only a link to this program of
     redis-tools, which is the server if it is called by that name."""
     program = shutil.which("redis-server") or shutil.which("redis-check-rdb")
     if not program or not shutil.which("redis-benchmark"):
         sys.exit("Redis is missing: install Debian's package redis-tools")
-    port = subprocess.run([binary / "kv_client", "ports", "1"], capture_output=True, text=True,
-                          check=True).stdout.strip()
-    redis = subprocess.Popen(["redis-server", "--bind", "127.0.0.1", "--port", port, "--dir", data,
-                              "--appendonly", "yes", "--appendfsync", "always", "--save", ""],
-                             executable=program, stdout=subprocess.DEVNULL)
-    at_end.callback(redis.wait, 30)
-    at_end.callback(redis.terminate)
-    until(lambda: answers(port), 30, "Redis starts")
-    return lambda: port
+    at = reserve_address()
+    at_end.enter_context(Process(data / "log")).launch(
+        ["redis-server", "--bind", "127.0.0.1", "--port", endpoint(at)[1], "--dir", data,
+         "--appendonly", "yes", "--appendfsync", "always", "--save", ""],
+        executable=program).await_log("Ready to accept connections")
+    return lambda: at
 
 
 def start_kv(binary, data, at_end):
-    """Gives a function that tells the port of the leader."""
-    nodes = start_three(binary, data)
-    for node in nodes:
-        at_end.callback(node.stop)
-    return lambda: leader_of(nodes).client
+    """Gives a function that returns the address of the leader."""
+    nodes = at_end.enter_context(Cluster(binary / "kv", folder=data)).bootstrap()
+    return lambda: nodes.leader().redis_at
 
 
-def measure(ports, rounds, seconds):
+def measure(finders, rounds, seconds):
     """The medians, by load and then by server."""
-    found = {load: {name: [] for name in ports} for load in LOADS}
+    found = {load: {name: [] for name in finders} for load in LOADS}
     for _ in range(rounds):
         for load in LOADS:
-            for name, port in ports.items():
-                found[load][name].append(load.measure(port(), seconds))
+            for name, find in finders.items():
+                found[load][name].append(load.measure(find(), seconds))
     return {load: {name: medians(each) for name, each in of_load.items()}
             for load, of_load in found.items()}
 
@@ -100,13 +86,11 @@ def main():
     servers = {"Redis": (start_redis, options.bin), "before": (start_kv, options.before),
                "kv": (start_kv, options.bin)}
     with contextlib.ExitStack() as at_end:
-        ports = {}
+        finders = {}
         for name, (start, binary) in servers.items():
             if binary:
-                data = at_end.enter_context(
-                    tempfile.TemporaryDirectory(prefix="quorate-redis.", dir=options.dir))
-                ports[name] = start(binary.resolve(), pathlib.Path(data), at_end)
-        results = measure(ports, options.rounds, options.seconds)
+                finders[name] = start(binary, temporary_folder(options.dir), at_end)
+        results = measure(finders, options.rounds, options.seconds)
     print_table(results)
     print_shortfalls(results)
 

@@ -9,18 +9,15 @@ import argparse
 import contextlib
 import json
 import pathlib
-import socket
+import shutil
 import statistics
 import subprocess
-import sys
 import tempfile
-import time
-import urllib.request
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-sys.dont_write_bytecode = True
-import aeron_cluster  # noqa: E402
+import aeron_cluster
+from cluster import Cluster, Program, Server, is_listening, skip, temporary_folder, until
 
 
 class Figures(NamedTuple):
@@ -42,28 +39,10 @@ RATIOS: list[tuple[Load, Load, float]] = [  # with the aim
     (("http-write", 64), ("etcd-http", 64), 5), (("stream", 64), ("etcd-http", 64), 20),
     (("stream", 64), ("etcd-grpc", 64), 20)]
 ADDED_MS_AIM = 0.1
-
-
-def free_addresses(count: int) -> list[str]:
-    with contextlib.ExitStack() as held:
-        probes = [held.enter_context(socket.create_server(("127.0.0.1", 0))) for _ in range(count)]
-        return [f"127.0.0.1:{probe.getsockname()[1]}" for probe in probes]
-
-
-def fetch(url: str, body: bytes | None = None) -> dict[str, Any]:
-    with urllib.request.urlopen(url, body, timeout=5) as response:
-        return dict(json.load(response))
-
-
-def leader_among(addresses: list[str], leads: Callable[[str], bool]) -> str:
-    end = time.monotonic() + 60
-    while time.monotonic() < end:
-        for address in addresses:
-            with contextlib.suppress(OSError):
-                if leads(address):
-                    return address
-        time.sleep(0.1)
-    raise SystemExit("bench: a cluster has no leader")
+ETCD = Program("--name n{id} --data-dir {dir} --listen-peer-urls http://{peer} "
+               "--initial-advertise-peer-urls http://{peer} --listen-client-urls http://{at} "
+               "--advertise-client-urls http://{at}",
+               lambda server: is_listening(server.at), has_bootstrap=False)
 
 
 class Clusters(contextlib.ExitStack):
@@ -71,42 +50,24 @@ class Clusters(contextlib.ExitStack):
 
     def __init__(self, directory: str) -> None:
         super().__init__()
-        self.directory = self.enter_context(
-            tempfile.TemporaryDirectory(prefix="quorate-bench.", dir=directory))
-
-    def start(self, *command: str) -> None:
-        process = self.enter_context(
-            subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL))
-        self.callback(process.kill)
+        self.directory = str(temporary_folder(directory))
 
     def of_quorate(self, program: pathlib.Path) -> Callable[[], str]:
-        addresses = free_addresses(9)
-        peers, clients = addresses[:3], addresses[3:6]
-        admins = addresses[6:] if program.name == "kv" else clients
-        first = ["--bootstrap", ",".join(f"{i + 1}={peer}" for i, peer in enumerate(peers))]
-        for i in range(3):
-            # The nodes of bench_service have this interval between snapshots, too.
-            self.start(str(program), "--id", str(i + 1), "--snapshot-log", "8",
-                       "--dir", f"{self.directory}/{program.name}{i}", "--peer", peers[i],
-                       "--client", clients[i], *(["--join"] if i else first),
-                       *(["--admin", admins[i]] if program.name == "kv" else []))
-        return lambda: clients[admins.index(
-            leader_among(admins, lambda at: fetch(f"http://{at}/v1/status")["role"] == "leader"))]
+        # The nodes of bench_service have this interval between snapshots, too.
+        c = self.enter_context(Cluster(program, "--snapshot-log", "8", parent=self.directory))
+        c.bootstrap()
+        return lambda: c.leader().redis_at if program.name == "kv" else c.leader().at
 
     def of_etcd(self, program: str) -> Callable[[], str]:
-        addresses = free_addresses(6)
-        peers, clients = [f"http://{at}" for at in addresses[:3]], addresses[3:]
-        for i in range(3):
-            self.start(program, "--name", f"n{i}", "--data-dir", f"{self.directory}/etcd{i}",
-                       "--listen-peer-urls", peers[i], "--initial-advertise-peer-urls", peers[i],
-                       "--listen-client-urls", f"http://{clients[i]}",
-                       "--advertise-client-urls", f"http://{clients[i]}",
-                       "--initial-cluster", ",".join(f"n{k}={at}" for k, at in enumerate(peers)))
+        c = self.enter_context(
+            Cluster(shutil.which(program) or program, program=ETCD, parent=self.directory))
+        c.add_flags("--initial-cluster", ",".join(f"n{s.id}=http://{s.peer}" for s in c))
+        c.bootstrap()
 
-        def leads(at: str) -> bool:
-            status = fetch(f"http://{at}/v3/maintenance/status", b"{}")
-            return bool(status.get("leader") == status["header"]["member_id"])
-        return lambda: leader_among(clients, leads)
+        def leads(server: Server) -> bool:
+            code, status = server.ask("/v3/maintenance/status", {})
+            return code == 200 and status.get("leader") == status["header"]["member_id"]
+        return lambda: until("etcd has a leader", lambda: next(filter(leads, c), None)).at
 
 
 def report(rounds: dict[Load, list[Figures]]) -> None:
@@ -147,6 +108,9 @@ def main() -> None:
     parser.add_argument("--rounds", type=int, default=7)
     parser.add_argument("--seconds", default="1.5", help="the length of each load in a round")
     given = parser.parse_args()
+    for name in "etcd", "aeron":
+        if not getattr(given, name):
+            skip(f"the comparison with {name}: --{name} is not given")
     with Clusters(given.dir) as clusters:
         places: dict[str, Callable[[], str]] = {"nodes": lambda: clusters.directory}
         places |= dict.fromkeys(["stream", "http-write", "http-read"],

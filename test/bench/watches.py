@@ -6,51 +6,36 @@
 BIN has stock and bench_keyed_stock, which is the same service with watch keys. Three servers run
 side by side, and get ten writes a second in turns. The time is that of all threads of the
 server, in the kernel too, and includes its timers. Their part is measured without writes, and shown
-separately. Fails unless a write beside keyed watches takes less than 1 ms in all. Needs Linux."""
+separately. Fails unless a write beside keyed watches takes at most 1.25 times as long as a write
+without watches. Needs Linux."""
 import argparse
 import contextlib
-import functools
-import http.client
 import pathlib
 import resource
 import statistics
 import sys
-import tempfile
 import time
-import urllib.request
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "servers/stock"))
-from servers import Server, receive, until  # noqa: E402
+from cluster import ADD, LEFT, Client, Server, until
 
+RATIO_MAX = 1.25
 WRITES = 30  # in a round
 PAUSE = 0.1  # seconds after each write
 
 
-def cpu_seconds(server: Server) -> float:
-    threads = pathlib.Path(f"/proc/{server.process.pid}/task").glob("*/schedstat")
-    return sum(int(thread.read_text().split()[0]) for thread in threads) / 1e9
-
-
-def has_watches(server: Server, count: int) -> bool:
-    with urllib.request.urlopen(f"http://{server.at}/metrics", timeout=60) as response:
-        return f"\nquorate_service_watches {count}\n" in response.read().decode()
-
-
 def milliseconds_per_write(server: Server) -> float:
-    before = cpu_seconds(server)
-    with contextlib.closing(http.client.HTTPConnection(server.at, timeout=60)) as connection:
+    before = server.cpu_seconds()
+    with contextlib.closing(Client(server.at)) as client:
         for _ in range(WRITES):
-            connection.request("POST", "/v1/commands/add", b'{"article": "other", "count": 1}',
-                               {"Content-Type": "application/json"})
-            assert b'"applied"' in connection.getresponse().read()
+            assert client.write(*ADD) == "applied"
             time.sleep(PAUSE)
-    return (cpu_seconds(server) - before) * 1000 / WRITES
+    return (server.cpu_seconds() - before) * 1000 / WRITES
 
 
 def milliseconds_per_pause(servers: list[Server]) -> list[float]:
-    before = [cpu_seconds(server) for server in servers]
+    before = [server.cpu_seconds() for server in servers]
     time.sleep(WRITES * PAUSE)
-    return [(cpu_seconds(s) - b) * 1000 / WRITES for s, b in zip(servers, before, strict=True)]
+    return [(s.cpu_seconds() - b) * 1000 / WRITES for s, b in zip(servers, before, strict=True)]
 
 
 def means(rounds: list[list[float]]) -> list[float]:
@@ -73,26 +58,27 @@ def main() -> None:
     with contextlib.ExitStack() as stack:
         servers, last_watches = [], []
         for _, program, count in loads:
-            folder = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory()))
-            server = Server([str(o.bin.resolve() / program)], folder)
-            stack.callback(server.close)
+            server = stack.enter_context(Server(o.bin / program)).start_alone()
             servers.append(server)
-            route = "queries/left?unlike=" + server.ask("queries/left", {"article": ""})[1]["tag"]
+            route = "/v1/queries/left?unlike=" + server.ask(*LEFT)[1]["tag"]
             for i in range(count):
                 watch = server.send(route, {"article": str(i)}, prefer="wait=3600")
                 stack.callback(watch.close)
                 if i == count - 1:
                     last_watches.append((server, watch))
-            until("all watches wait", functools.partial(has_watches, server, count))
+            until("all watches wait",
+                  lambda s=server, n=count: s.metric("quorate_service_watches") == n)
         totals = means([[milliseconds_per_write(s) for s in servers] for _ in range(o.rounds)])
         timers = means([milliseconds_per_pause(servers) for _ in range(o.rounds)])
         for server, watch in last_watches:  # they must still notice their own keys
-            server.ask("commands/add", {"article": str(o.watches - 1), "count": 7})
-            assert receive(watch)[1]["result"] == 7
+            server.ask(ADD[0], {"article": str(o.watches - 1), "count": 7})
+            assert watch.finish()[1]["result"] == 7
     print(f"{'ms of CPU for each write':28} {'in all':>8} {'timers':>8} {'the write':>10}")
     for (name, _, _), total, idle in zip(loads, totals, timers, strict=True):
         print(f"{name:28} {total:8.2f} {idle:8.2f} {total - idle:10.2f}")
-    sys.exit(0 if totals[-1] < 1 else "a write beside keyed watches must take less than 1 ms")
+    ratio = totals[-1] / totals[0]
+    print(f"beside keyed watches, a write takes {ratio:.2f} times as long as without watches")
+    sys.exit(0 if ratio <= RATIO_MAX else f"the ratio must be at most {RATIO_MAX}")
 
 
 if __name__ == "__main__":

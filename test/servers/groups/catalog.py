@@ -7,19 +7,14 @@ The hosts found a catalog and run every command; lose it, rebuild it and recover
 one. No acknowledged write is lost, and no command is retried."""
 import argparse
 import contextlib
-import http.client
 import json
 import os
-import shutil
-import signal
 import subprocess
-import sys
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-sys.dont_write_bytecode = True
-from hosts import PATIENCE, Failure, wait_until  # noqa: E402
-from operation import Load, Trial, check, expect, in_parallel, new_trial, put, timed  # noqa: E402
+from cluster import Client, expect, spawn, until
+from operation import Trial, Writes, check, in_parallel, new_trial, put, timed
 
 FAST = ("--election-timeout", "500", "--stable-after", "600")
 ZONES = ("east", "west", "north")
@@ -28,16 +23,8 @@ GROUPS = 12
 
 def send(at: str, path: str, body: object = None, **headers: str) -> tuple[int, Any, str | None]:
     """Returns the status, the body and the header Location."""
-    with contextlib.closing(http.client.HTTPConnection(at, timeout=PATIENCE)) as link:
-        fields = {name.replace("_", "-"): value for name, value in headers.items()}
-        link.request("GET" if body is None else "POST", path,
-                     None if body is None else json.dumps(body),
-                     {"Content-Type": "application/json", **fields})
-        response = link.getresponse()
-        text = response.read().decode(errors="replace")
-        is_json = response.getheader("Content-Type") == "application/json"
-        content = json.loads(text) if is_json else text
-        return response.status, content, response.getheader("Location")
+    link = Client(at, {name.replace("_", "-"): value for name, value in headers.items()})
+    return *link.send(path, body).finish(), link.response.getheader("Location")
 
 
 class Fleet:
@@ -47,26 +34,29 @@ class Fleet:
         self.trial = trial
         self.servers = trial.servers
 
+    def flags_of(self, number: int) -> list[str]:
+        return ["--zone", ZONES[(number - 1) % 3], *FAST]
+
     def start(self, *numbers: int, more: Sequence[str] = ()) -> None:
-        founders = ",".join(f"{n}={self.servers[n].peer}" for n in (1, 2, 3))
+        founders = self.trial.cluster.members(1, 2, 3)
         for n in numbers:
-            self.servers[n].start("--found", founders, "--zone", ZONES[(n - 1) % 3], *FAST, *more)
+            self.servers[n].start("--found", founders, *self.flags_of(n), *more).await_open()
             self.trial.running.append(self.servers[n])
 
     def kill(self, *numbers: int) -> None:
         for n in numbers:
             self.trial.running.remove(self.servers[n])
-            self.servers[n].end()
+            self.servers[n].kill()
 
     def await_ready(self) -> None:
-        wait_until(lambda: all(send(s.at, "/ready")[0] == 200 for s in self.trial.running),
-                   "all hosts to be ready")
+        until("all hosts to be ready",
+              lambda: all(send(s.at, "/ready")[0] == 200 for s in self.trial.running))
 
     def await_phase(self, phase: str) -> None:
-        wait_until(lambda: all(s.status()["catalog"] == phase for s in self.trial.running), phase)
+        until(phase, lambda: all(s.status()["catalog"] == phase for s in self.trial.running))
 
     def ctl(self, line: str, text: str = "", code: int = 0) -> str:
-        return self.trial.ctl(line, [self.trial.running[0].number], code, text)
+        return self.trial.ctl(line, [self.trial.running[0].id], code, text)
 
     def json(self, line: str, code: int = 0) -> Any:  # noqa: ANN401
         return json.loads(self.ctl(f"{line} --json", code=code))
@@ -88,8 +78,7 @@ class Fleet:
 @contextlib.contextmanager
 def cpp_client(program: str, at: str) -> Iterator[Callable[[int], None]]:
     """Yields a function that writes to a group, always with the same client."""
-    with subprocess.Popen([program, at], stdin=subprocess.PIPE, stdout=subprocess.PIPE,
-                          text=True) as process:
+    with spawn(program, at, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         def write(group: int) -> None:
             assert process.stdout
             print(group, file=process.stdin, flush=True)
@@ -186,7 +175,7 @@ def drain(f: Fleet) -> None:
     f.ctl("drain 1", "can be stopped")
     expect(f.servers[1].status()["groups"] == 0, "host 1 has kept replicas")
     f.ctl("activate 1")
-    wait_until(lambda: f.servers[1].status()["groups"] != 0, "replicas to return", pause=0.005)
+    until("replicas to return", lambda: f.servers[1].status()["groups"] != 0, pause=0.005)
     f.ctl("drain 1")  # while replicas are on their way to it
     expect(all(1 not in m for m in f.members().values()), "the drain has ended too early")
     f.ctl("safe-to-stop 1")
@@ -210,7 +199,7 @@ def operate(f: Fleet, given: argparse.Namespace) -> None:
     found(f)
     create_and_destroy(f)
     with (cpp_client(given.client, f.servers[1].at) as write,
-          Load(f.trial.running, GROUPS, f.trial.writes)):
+          Writes(f.trial.running, GROUPS, f.trial.writes)):
         write(1)
         place_by_hand(f, write)
         drain(f)
@@ -260,10 +249,10 @@ def rebuild(f: Fleet, given: argparse.Namespace) -> None:
     f.ctl("destroy 3", "destroyed 1 group")
 
     f.kill(1)
-    done = f.servers[1].run("--lost 2 --lost 3 --recover")
+    done = f.servers[1].run(*"--lost 2 --lost 3 --recover".split())
     expect("1 groups recovered" in done.stdout, done)
     f.start(1)
-    wait_until(lambda: "1 WITH A SECOND COPY" in f.ctl("autopilot"), "the recovered copy")
+    until("the recovered copy", lambda: "1 WITH A SECOND COPY" in f.ctl("autopilot"))
     f.ctl("catalog choose 1 on 5", "has none of these groups", 1)
     f.ctl("catalog choose 1 on 1", "the other copies of 1 group")
     f.ctl("autopilot wait")
@@ -273,7 +262,7 @@ def rebuild(f: Fleet, given: argparse.Namespace) -> None:
 def adopt(f: Fleet, _: argparse.Namespace) -> None:
     """Host 4 shares no group with the others, and has a second group 1."""
     for server in f.servers.values():
-        server.start(*FAST)
+        server.start(*FAST).await_open()
         f.trial.running.append(server)
     f.trial.ctl(f"create 1-{GROUPS}", [1, 2, 3])
     f.trial.ctl("create 1,50 on 4", [4])
@@ -309,7 +298,7 @@ def protect(f: Fleet, _: argparse.Namespace) -> None:
     for line in "plan destroy 1", "autopilot pause", "catalog backup saved", "catalog rebuild":
         f.ctl(f"{line} --token-file read", "needs admin", 1)
     for server in f.trial.running:
-        expect(server.end(signal.SIGTERM) == 0, f"host {server.number} did not stop cleanly")
+        server.stop()
 
 
 def witness(f: Fleet, _: argparse.Namespace) -> None:
@@ -318,7 +307,7 @@ def witness(f: Fleet, _: argparse.Namespace) -> None:
 
     def start(number: int) -> None:
         role = ["--witness"] if number in (1, 5) else []
-        f.servers[number].start("--found", listed, "--dead-after", "2000", *FAST, *role)
+        f.servers[number].start("--found", listed, "--dead-after", 2000, *FAST, *role).await_open()
         if not role:
             f.trial.running.append(f.servers[number])
 
@@ -328,7 +317,7 @@ def witness(f: Fleet, _: argparse.Namespace) -> None:
             return (now.get("phase") == "settled" and
                     hosts == tuple(h["id"] for h in now["hosts"] if h["catalog"] or h["replicas"])
                     and all(f.servers[n].status()["groups"] == GROUPS for n in hosts))
-        wait_until(is_repaired, f"all groups to be on the hosts {hosts}")
+        until(f"all groups to be on the hosts {hosts}", is_repaired)
         f.ctl(f"safe-to-stop {hosts[1]}")
     for number in 1, 2, 3:
         start(number)
@@ -336,8 +325,7 @@ def witness(f: Fleet, _: argparse.Namespace) -> None:
     f.trial.ctl(f"create 1-{GROUPS}", [1])
     f.write(range(1, GROUPS + 1))
     await_members(1, 2, 3)
-    f.servers[1].end()
-    shutil.rmtree(f.servers[1].directory)
+    f.servers[1].wipe()
     start(1)
     await_members(1, 2, 3)
     f.kill(2)
@@ -345,7 +333,7 @@ def witness(f: Fleet, _: argparse.Namespace) -> None:
     start(4)
     await_members(1, 3, 4)
     start(5)
-    f.servers[1].end()
+    f.servers[1].kill()
     await_members(3, 4, 5)
 
 
@@ -356,18 +344,18 @@ def duplicate(f: Fleet, _: argparse.Namespace) -> None:
     f.ctl(f"create 1-{GROUPS}")
     f.ctl("autopilot wait")
     second = f.servers[4]
-    second.command[second.command.index("--id") + 1] = "3"
-    founders = ",".join(f"{n}={f.servers[n].peer}" for n in (1, 2))
-    second.start("--found", founders, *FAST)
-    wait_until(lambda: "waiting for a connection to host 1" in second.output.read_text(),
-               "the second host to complain, which takes far longer than --stable-after")
-    expect(f.servers[1].output.read_text().count("ignoring a second host 3") == 1, "the warning")
+    second.id = 3
+    founders = f.trial.cluster.members(1, 2)
+    second.start("--found", founders, *FAST).await_open()
+    until("the second host to complain, which takes far longer than --stable-after",
+          lambda: "waiting for a connection to host 1" in second.output())
+    expect(f.servers[1].output().count("ignoring a second host 3") == 1, "the warning")
     expect([second.status()["groups"], f.servers[3].status()["groups"]] == [0, GROUPS], "replicas")
-    expect(not any("host 3 is silent" in s.output.read_text() for s in f.trial.running), "a link")
+    expect(not any("host 3 is silent" in s.output() for s in f.trial.running), "a link")
     f.write(range(1, GROUPS + 1))
-    f.trial.running.pop().process.send_signal(signal.SIGSTOP)
-    wait_until(lambda: second.status()["groups"] == GROUPS and send(second.at, "/ready")[0] == 200,
-               "the second host to replace the first")
+    f.trial.running.pop().pause()
+    until("the second host to replace the first",
+          lambda: second.status()["groups"] == GROUPS and send(second.at, "/ready")[0] == 200)
 
 
 def main() -> None:
@@ -386,7 +374,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

@@ -12,37 +12,21 @@ import contextlib
 import random
 import shutil
 import subprocess
-import sys
 import time
 from collections.abc import Iterator, Sequence
 
-sys.dont_write_bytecode = True
-from faults import LoopDisk, restart_with_mounts  # noqa: E402
-from hosts import Failure, wait_until  # noqa: E402
-from large_store import GROUPS  # noqa: E402
-from operation import Load, Server, Trial, check, expect, in_parallel, new_trial  # noqa: E402
-from served import await_placement, exits, found  # noqa: E402
+from cluster import LoopDisk, Server, can_cut_power, cut_power, expect, spawn, until
+from hosts import PATIENCE
+from large_store import GROUPS
+from operation import Trial, Writes, check, in_parallel, new_trial
+from served import await_placement, exits, found
 
 HOSTS = (1, 2, 3, 4)
 
 
 @contextlib.contextmanager
-def own_disk(server: Server) -> Iterator[LoopDisk]:
-    server.directory.mkdir()
-    disk = LoopDisk(server.directory)
-    server.directory /= "data"
-    server.command += ["--dir", str(server.directory)]
-    try:
-        yield disk
-    finally:
-        if hasattr(server, "process"):
-            server.end()
-        disk.unmount()
-
-
-@contextlib.contextmanager
 def in_background(command: Sequence[str]) -> Iterator[None]:
-    with subprocess.Popen(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
+    with spawn(*command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL) as process:
         try:
             yield
         finally:
@@ -52,26 +36,14 @@ def in_background(command: Sequence[str]) -> Iterator[None]:
 def expect_no_damage(server: Server) -> None:
     status = server.status()
     expect(status["stopped"] == 0, status["troubles"])
-    for line in server.output.read_text().splitlines():
+    for line in server.output().splitlines():
         expect(" error " not in line and "the log was reset" not in line, line)
 
 
-def cut_power(victims: Sequence[Server], disks: Sequence[LoopDisk]) -> None:
-    for server in victims:
-        server.process.kill()
-    for disk in disks:
-        disk.cut_power()
-    for server in victims:
-        server.end()
-    for disk in disks:
-        disk.unmount()
-        disk.mount()
-
-
-def power_cuts(trial: Trial, disks: dict[Server, LoopDisk], client: str, rounds: int) -> None:
+def power_cuts(trial: Trial, disks: list[LoopDisk], client: str, rounds: int) -> None:
     """The pauses only vary the faults."""
     with_snapshots = 0
-    with Load(trial.running, GROUPS, trial.writes) as load:
+    with Writes(trial.running, GROUPS, trial.writes) as load:
         for number in range(rounds):
             drained = HOSTS[number // 2 % len(HOSTS)]
             trial.ctl("activate 1,2,3,4", HOSTS)
@@ -81,12 +53,12 @@ def power_cuts(trial: Trial, disks: dict[Server, LoopDisk], client: str, rounds:
                   in_background(trial.command(f"drain {drained}", HOSTS))):
                 load.await_writes()
                 time.sleep(random.uniform(2, 8))
-                print("cut_power", *sorted(server.number for server in victims), flush=True)
-                cut_power(victims, [disks[server] for server in victims if server in disks])
+                print("cut_power", *sorted(server.id for server in victims), flush=True)
+                cut_power(victims, disks)
                 time.sleep(random.uniform(0, 3))
-            with_snapshots += any(any(s.directory.glob("snapshots/*/*")) for s in victims)
+            with_snapshots += any(any(s.dir.glob("snapshots/*/*")) for s in victims)
             for server in victims:
-                server.start()
+                server.start().await_open()
             for server in trial.running:
                 expect_no_damage(server)
             load.await_writes()
@@ -99,22 +71,23 @@ def power_cuts(trial: Trial, disks: dict[Server, LoopDisk], client: str, rounds:
 
 def lost_database(trial: Trial) -> None:
     host = trial.servers[1]
-    host.end()
-    shutil.rmtree(next(host.directory.glob("machines/*")))
-    host.start()
+    host.kill()
+    shutil.rmtree(next(host.dir.glob("machines/*")))
+    host.start().await_open()
     expect(host.status()["stopped"] == 1, "a replica runs without its database")
-    wait_until(lambda: host.status()["stopped"] == 0, "the replacement of that replica")
+    until("the replacement of that replica", lambda: host.status()["stopped"] == 0, PATIENCE)
     await_placement(host, GROUPS, replicas=3, hosts=4)
 
 
 def recovery(trial: Trial) -> None:
     host = trial.servers[1]
-    wait_until(lambda: not any(host.directory.glob("snapshots/*/*")), "the snapshots' deletion")
-    own = {int(path.name.split("-")[0]) for path in host.directory.glob("machines/*")}
+    until("the snapshots' deletion", lambda: not any(host.dir.glob("snapshots/*/*")),
+          PATIENCE)
+    own = {int(path.name.split("-")[0]) for path in host.dir.glob("machines/*")}
     for server in trial.running:
-        server.end()
+        server.kill()
     exits(host, "--lost 2 --lost 3 --lost 4 --recover", 0, f"{len(own)} groups recovered")
-    host.start()
+    host.start().await_open()
     trial.ctl("catalog rebuild gone 2,3,4 force", [1])
     in_parallel([host], [write for write in trial.writes if write[0] in own], check)
 
@@ -124,14 +97,10 @@ def main() -> None:
     for program in "large_store", "large_store_client", "quoratectl":
         parser.add_argument(program)
     parser.add_argument("--rounds", type=int, default=24, help="the number of power cuts")
-    parser.add_argument("--with-mounts", action="store_true", help=argparse.SUPPRESS)
     given = parser.parse_args()
-    if not given.with_mounts:
-        restart_with_mounts()
-    with (new_trial(given.large_store, given.quoratectl, len(HOSTS), GROUPS) as trial,
-          contextlib.ExitStack() as stack):
-        disks = {server: stack.enter_context(own_disk(server))
-                 for server in trial.servers.values() if given.with_mounts}
+    has_disks = can_cut_power()
+    with new_trial(given.large_store, given.quoratectl, len(HOSTS), GROUPS) as trial:
+        disks = [LoopDisk(server) for server in trial.cluster if has_disks]
         found(trial, HOSTS, "--group-snapshot-log=16K", "--max-live-bytes=4M", "--dead-after=30000")
         for number in HOSTS:
             trial.start(number)
@@ -142,7 +111,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

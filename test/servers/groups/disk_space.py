@@ -4,50 +4,29 @@
 """Overwrites the state of one shard_server again and again, and compares the peak of its disk space
 with the formula in doc/options.md."""
 import argparse
-import contextlib
-import os
-import pathlib
-import sys
-import threading
 
-sys.dont_write_bytecode = True
-from hosts import Failure  # noqa: E402
-from operation import Client, Trial, expect, in_parallel, new_trial  # noqa: E402
+from cluster import Load, expect
+from operation import GroupClient, Trial, in_parallel, new_trial
 
 VALUE_KIB = 16
 
 
-def used_mib(directory: pathlib.Path) -> int:
-    blocks = 0
-    for folder, _, names in os.walk(directory):
-        for name in names:
-            with contextlib.suppress(FileNotFoundError):
-                blocks += os.stat(f"{folder}/{name}").st_blocks
-    return blocks >> 11
-
-
-class DiskWatch(contextlib.AbstractContextManager["DiskWatch"]):
+class DiskWatch(Load):
     """Samples the size of each host's directory."""
 
     def __init__(self, trial: Trial, pause: float = 1) -> None:
-        self.peak = dict.fromkeys(trial.servers, 0)
-        self.must_end = threading.Event()
-        threading.Thread(target=self.run, args=(trial, pause), daemon=True).start()
-
-    def run(self, trial: Trial, pause: float) -> None:
-        while not self.must_end.wait(pause):
+        def sample() -> None:
             for number, server in trial.servers.items():
-                self.peak[number] = max(self.peak[number], used_mib(server.directory))
-
-    def __exit__(self, *_: object) -> None:
-        self.must_end.set()
+                self.peak[number] = max(self.peak[number], server.disk_mib())
+        self.peak = dict.fromkeys(trial.servers, 0)
+        super().__init__([sample], pause)
 
 
 def measure(trial: Trial, keys: int, live_mib: int) -> None:
-    def write(client: Client, group: int, key: str) -> None:
+    def write(client: GroupClient, group: int, key: str) -> None:
         client.post(group, "commands/put", key=key, value="x" * (VALUE_KIB << 10))
     host = trial.servers[1]
-    host.start(f"--max-live-bytes={live_mib}M")
+    host.start(f"--max-live-bytes={live_mib}M").await_open()
     trial.ctl(f"create {trial.all} on 1", [1])
     rows = [(group, str(key)) for key in range(keys) for group in range(1, trial.groups + 1)]
     with DiskWatch(trial, 0.1) as disks:
@@ -71,7 +50,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

@@ -5,15 +5,9 @@
 
 The group takes writes, survives a crash, and moves to another host."""
 import argparse
-import contextlib
-import pathlib
-import signal
-import sys
-import tempfile
 
-sys.dont_write_bytecode = True
-from hosts import Failure, reserved_address  # noqa: E402
-from operation import Client, Server, Trial, expect, timed  # noqa: E402
+from cluster import Server, expect
+from operation import GroupClient, Trial, new_trial, timed
 
 VALUE_BYTES = 1 << 19
 LIVE_BYTES_MAX = 258 << 20  # group_log_bytes_max, and one command beyond it
@@ -25,7 +19,7 @@ def value_of(row: int) -> str:
 
 def check_rows(server: Server, rows: int) -> None:
     """Also checks that the group takes a write."""
-    with Client([server]) as client:
+    with GroupClient([server]) as client:
         client.post(1, "commands/put", key="0", value=value_of(0))
         expect(client.post(1, "queries/count") == rows, "rows are missing")
         for row in range(0, rows, 97):
@@ -37,20 +31,20 @@ def run(trial: Trial, rows: int) -> None:
     trial.start(1)
     trial.ctl("create 1 on 1", [1])
     longest = 0
-    with timed(f"{rows} writes"), Client([first]) as client:
+    with timed(f"{rows} writes"), GroupClient([first]) as client:
         for row in range(rows):
             client.post(1, "commands/put", key=str(row), value=value_of(row))
             longest = max(longest, first.status()["log"]["live_bytes"])
             expect(longest <= LIVE_BYTES_MAX, f"the log has {longest} bytes")
     print(f"the longest log had {longest >> 20} MiB")
     with timed("a restart"):
-        first.end()
-        first.start()
+        first.kill()
+        first.start().await_open()
         check_rows(first, rows)
     with timed("a move"):
         trial.start(2)
         trial.ctl("move 1 1 2", [1, 2])
-        expect(first.end(signal.SIGTERM) == 0, "the first host has failed")
+        first.stop()
         check_rows(second, rows)
 
 
@@ -60,18 +54,9 @@ def main() -> None:
     parser.add_argument("tool", help="the program quoratectl")
     parser.add_argument("--mebibytes", type=int, default=2048, help="the size of the state")
     given = parser.parse_args()
-    with contextlib.ExitStack() as stack:
-        root = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="quorate-")))
-        servers = {
-            number: Server(given.server, number, root, stack.enter_context(reserved_address()),
-                           stack.enter_context(reserved_address())) for number in (1, 2)}
-        trial = Trial(str(pathlib.Path(given.tool).resolve()), servers, root, 1)
-        stack.callback(lambda: [server.end() for server in trial.running])
+    with new_trial(given.server, given.tool, hosts=2, groups=1) as trial:
         run(trial, (given.mebibytes << 20) // VALUE_BYTES)
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

@@ -7,23 +7,19 @@ Prints the peak memory and disk space of the hosts. From 4,096 MiB on, a host's 
 must stay below a tenth of the data."""
 import argparse
 import re
-import shutil
-import subprocess
-import sys
 
-sys.dont_write_bytecode = True
-from disk_space import DiskWatch, used_mib  # noqa: E402
-from hosts import PATIENCE, Failure, wait_until  # noqa: E402
-from operation import Server, Trial, expect, new_trial, timed  # noqa: E402
-from served import await_placement, exits, found  # noqa: E402
+from cluster import Server, execute, expect, until
+from disk_space import DiskWatch
+from hosts import PATIENCE
+from operation import Trial, new_trial, timed
+from served import await_placement, exits, found
 
 GROUPS = 64
 KEYS_PER_MIB = 128
 
 
-def figure(server: Server, file: str, name: str) -> int:
-    with open(f"/proc/{server.process.pid}/{file}") as lines:
-        return int(re.findall(rf"(?m)^{name}:\s+(\d+)", lines.read())[0])
+def written_mib(server: Server) -> int:
+    return int(re.findall(r"(?m)^write_bytes: (\d+)", server.proc("io").read_text())[0]) >> 20
 
 
 class Run:
@@ -36,17 +32,16 @@ class Run:
         self.patience = PATIENCE + mib
 
     def client(self, line: str, code: int = 0) -> str:
-        done = subprocess.run([self.program, self.trial.running[0].at, *line.split()], text=True,
-                              capture_output=True, check=False, timeout=self.patience)
+        done = execute(self.program, self.trial.running[0].at, *line.split(), seconds=self.patience)
         expect(done.returncode == code, done)
         return done.stdout
 
     def report(self) -> None:
         for server in self.trial.running:
-            resident = figure(server, "status", "VmHWM") >> 10
-            print(f"          host {server.number}, in MiB: peak memory {resident}, "
-                  f"disk {used_mib(server.directory)} (peak {self.disks.peak[server.number]}), "
-                  f"written {figure(server, 'io', 'write_bytes') >> 20}", flush=True)
+            resident = server.peak_mib()
+            print(f"          host {server.id}, in MiB: peak memory {resident}, "
+                  f"disk {server.disk_mib()} (peak {self.disks.peak[server.id]}), "
+                  f"written {written_mib(server)}", flush=True)
             expect(self.mib < 4096 or resident <= self.mib / 10, "too much memory")
 
     def fill(self) -> None:
@@ -67,21 +62,21 @@ class Run:
     def add_host(self) -> None:
         with timed("add a host, while a sixteenth more is written"):
             self.trial.start(4)
-            wait_until(lambda: self.trial.servers[4].status()["groups"] > 0, "the first move")
+            until("the first move", lambda: self.trial.servers[4].status()["groups"] > 0, PATIENCE)
             self.client(f"fill {self.keys} {self.keys * 17 // 16}")
             self.keys = self.keys * 17 // 16
             await_placement(self.trial.running[0], GROUPS, 3, 4, self.patience)
         expect(self.trial.servers[4].status()["groups"] >= 43, "host 4 lacks its share")
 
         def is_tidy(server: Server) -> bool:
-            return (len(list(server.directory.glob("machines/*"))) == server.status()["groups"] and
-                    not list(server.directory.glob("snapshots/*/*")))
-        wait_until(lambda: all(map(is_tidy, self.trial.running)), "old files to be deleted")
+            return (len(list(server.dir.glob("machines/*"))) == server.status()["groups"] and
+                    not list(server.dir.glob("snapshots/*/*")))
+        until("old files to be deleted", lambda: all(map(is_tidy, self.trial.running)), PATIENCE)
         self.report()
 
     def crash(self) -> None:
         while self.trial.running:
-            self.trial.running.pop().end()
+            self.trial.running.pop().kill()
         with timed("restart the hosts 2 to 4 after a kill"):
             for number in 4, 3, 2:
                 self.trial.start(number)
@@ -92,16 +87,16 @@ class Run:
     def restore(self) -> None:
         """Host 1 is down, and the backup comes from the others."""
         first, root = self.trial.servers[1], self.trial.root
-        group = next(first.directory.glob("machines/*")).name.split("-")[0]
+        group = next(first.dir.glob("machines/*")).name.split("-")[0]
         exits(first, f"--salvage {root}/salvaged --groups {group}", 0, "next: ")
         exits(first, "--rehearse", 1, "sync_commits")
         with timed("backup"):
             self.trial.ctl("backup backup", [4], 0, f"{GROUPS} groups")
         self.report()
         while self.trial.running:
-            self.trial.running.pop().end()
+            self.trial.running.pop().kill()
         for server in self.trial.servers.values():
-            shutil.rmtree(server.directory)
+            server.wipe()
         with timed("restore on three hosts, and replicate"):
             for number in 1, 2, 3:
                 exits(self.trial.servers[number], f"--restore {root}/backup", 0, "next: ")
@@ -132,7 +127,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

@@ -6,17 +6,15 @@
 The hosts have no catalog."""
 import argparse
 import signal
-import sys
 
-sys.dont_write_bytecode = True
-from hosts import Failure, wait_until  # noqa: E402
-from operation import Trial, check, expect, in_parallel, new_trial, put, timed  # noqa: E402
+from cluster import expect, until
+from operation import Trial, check, in_parallel, new_trial, put, timed
 
 
 def replicas_on(trial: Trial, number: int) -> list[dict]:
     found, after = [], 0
     while after is not None:
-        page = trial.servers[number].status(f"/v1/groups?after={after}")
+        page = trial.servers[number].get(f"/v1/groups?after={after}")
         found += page["groups"]
         after = page["next"]
     return found
@@ -30,7 +28,7 @@ def await_preferred_leaders(trial: Trial) -> None:
     def lead() -> bool:
         return all(r.get("resting") and [r["leader"]] == preferred(r)
                    for r in replicas_on(trial, 1))
-    wait_until(lead, "the groups to rest under their preferred leaders", pause=0.5)
+    until("the groups to rest under their preferred leaders", lead, pause=0.5)
 
 
 def stop_a_host(trial: Trial, how: signal.Signals) -> None:
@@ -38,9 +36,9 @@ def stop_a_host(trial: Trial, how: signal.Signals) -> None:
     survivors = trial.servers[1], trial.servers[2]
     before = [server.status()["leading"] for server in survivors]
     with timed(f"new leaders after {how.name}"):
-        trial.running.pop().end(how)
-        wait_until(lambda: sum(s.status()["leading"] for s in survivors) == trial.groups,
-                   "leaders", pause=0.05)
+        trial.running.pop().stop(how)
+        until("leaders", lambda: sum(s.status()["leading"] for s in survivors) == trial.groups,
+              pause=0.05)
     gains = [s.status()["leading"] - old for s, old in zip(survivors, before, strict=True)]
     print(f"          hosts 1 and 2 took {gains}")
     # Of 100 fair choices, one host gets less than a quarter in one of five million runs.
@@ -50,7 +48,7 @@ def stop_a_host(trial: Trial, how: signal.Signals) -> None:
 def spread_after_failures(trial: Trial) -> None:
     for number in 1, 2, 3:
         # The second candidate waits a quarter of a heartbeat, which must outlast a busy CPU.
-        trial.servers[number].command += ["--heartbeat", "500", "--election-timeout", "2000"]
+        trial.servers[number].flags += ["--heartbeat", "500", "--election-timeout", "2000"]
         trial.start(number)
     trial.ctl(f"create {trial.all}", [1, 2, 3])
     stop_a_host(trial, signal.SIGKILL)
@@ -59,7 +57,7 @@ def spread_after_failures(trial: Trial) -> None:
 
 
 def shrink_by_one_host(trial: Trial) -> None:
-    trial.running.pop().end()
+    trial.running.pop().kill()
     trial.ctl("plan remove 1-30 5", [1], text="groups 1-30: remove host 5")
     trial.ctl("remove 1-30 5", [1], text="reduced 30 groups")
     trial.ctl("remove 1-30 5", [1], text="30 needed no change")
@@ -109,7 +107,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

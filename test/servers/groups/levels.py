@@ -7,18 +7,11 @@ quoratectl raises the levels of the groups only after every host runs the new pr
 host can go back. The new command and fields work in exactly the groups that were upgraded, their
 replicas agree on the new state, and no acknowledged write is lost."""
 import argparse
-import contextlib
-import http.client
-import json
 import select
-import signal
-import sys
-from typing import Any
 
-sys.dont_write_bytecode = True
-from hosts import PATIENCE, Failure, wait_until  # noqa: E402
-from operation import (  # noqa: E402
-    Client, Load, Server, Trial, check, expect, in_parallel, new_trial)
+from cluster import Client, Server, expect, until
+from hosts import PATIENCE
+from operation import GroupClient, Trial, Writes, check, in_parallel, new_trial
 
 GROUPS = 100
 ALL = (1, 2, 3)
@@ -26,74 +19,67 @@ QUIET = (GROUPS - 1, GROUPS)  # these groups get no load, and are upgraded one a
 
 
 def of_groups(server: Server, field: str) -> set[int]:
-    return {group[field] for group in server.status("/v1/groups")["groups"]}
+    return {group[field] for group in server.get("/v1/groups")["groups"]}
 
 
 def restart(server: Server, program: str) -> None:
-    expect(server.end(signal.SIGTERM) == 0, f"host {server.number} did not stop cleanly")
-    server.command[0] = program
-    server.start()
+    server.stop()
+    server.binary = program
+    server.start().await_open()
 
 
-def send(server: Server, group: int, route: str, **body: object) -> http.client.HTTPConnection:
-    link = http.client.HTTPConnection(server.at, timeout=PATIENCE)
-    link.request("POST", f"/v1/groups/{group}/{route}", json.dumps(body).encode(),
-                 {"Content-Type": "application/json", "Prefer": f"wait={2 * PATIENCE}"})
-    return link
-
-
-def receive(link: http.client.HTTPConnection) -> dict[str, Any]:
-    with contextlib.closing(link):
-        return dict(json.load(link.getresponse()))
+def send(server: Server, group: int, route: str, **body: object) -> Client:
+    return server.send(f"/v1/groups/{group}/{route}", body, prefer=f"wait={2 * PATIENCE}")
 
 
 def usage(server: Server, group: int) -> dict[str, int]:
-    with Client([server]) as client:
+    with GroupClient([server]) as client:
         return dict(client.post(group, "queries/usage"))
 
 
-def watch_usage(server: Server, group: int) -> http.client.HTTPConnection:
+def watch_usage(server: Server, group: int) -> Client:
     expect(usage(server, group) == {"rows": 1}, "an answer has a new field before the upgrade")
-    tag = receive(send(server, group, "queries/usage"))["tag"]
+    tag = send(server, group, "queries/usage").finish()[1]["tag"]
     return send(server, group, f"queries/usage?unlike={tag}")
 
 
 def upgrade_some(trial: Trial) -> None:
     """Upgrades half of the groups. The upgrade alone wakes the watches of a resting group."""
     watches = {group: [watch_usage(server, group) for server in trial.running] for group in QUIET}
-    wait_until(lambda: all(server.status(f"/v1/groups/{group}/status")["resting"]
-                           for server in trial.running for group in QUIET), "the groups to rest")
+    until("the groups to rest",
+          lambda: all(server.get(f"/v1/groups/{group}/status")["resting"]
+                      for server in trial.running for group in QUIET))
     trial.ctl(f"upgrade 1-{GROUPS // 2 - 1},{QUIET[0]}", ALL, 0, f"upgraded {GROUPS // 2} groups")
     for watch in watches[QUIET[0]]:
-        answer = receive(watch)
+        answer = watch.finish()[1]
         expect(answer["result"] == {"rows": 1, "bytes": len("first")}, answer)
     for server in trial.running:
-        answer = receive(send(server, QUIET[1], "commands/put", key="first", value="",
-                              keep_existing=True))
+        answer = send(server, QUIET[1], "commands/put", key="first", value="",
+                      keep_existing=True).finish()[1]
         expect(answer["error"] == "level_too_low", answer)
-    waiting = [watch.sock for watch in watches[QUIET[1]]]
+    waiting = [watch.connection.sock for watch in watches[QUIET[1]]]
     expect(not select.select(waiting, [], [], 0)[0], "the upgrade of another group woke a watch")
     for watch in watches[QUIET[1]]:
         watch.close()
     trial.ctl(f'--group {QUIET[0]} propose put {{"key":"first","value":"","keep_existing":true}}',
               ALL)
     for server in trial.running:
-        restart(server, server.command[0])
+        restart(server, server.binary)
         expect(len(of_groups(server, "level")) == 2, "the groups do not have two levels")
         found = [usage(server, group) for group in QUIET]
         expect(found == [{"rows": 1, "bytes": len("first"), "puts": 1}, {"rows": 1}], found)
 
 
 def erase(trial: Trial, group: int) -> None:
-    with Client(trial.running) as client:
+    with GroupClient(trial.running) as client:
         expect(client.post(group, "commands/erase", key="first") is True, "no row was erased")
         expect(client.post(group, "queries/get", key="first") is None, "the row is still there")
 
 
-def upgrade(trial: Trial, newer: str, load: Load) -> set[int]:
+def upgrade(trial: Trial, newer: str, load: Writes) -> set[int]:
     """Returns the new level."""
     first = trial.servers[1]
-    before, older = of_groups(first, "level"), first.command[0]
+    before, older = of_groups(first, "level"), first.binary
     for program in newer, older, newer:  # each program loads what the other has saved
         restart(first, program)
         load.await_writes()
@@ -120,7 +106,7 @@ def upgrade(trial: Trial, newer: str, load: Load) -> set[int]:
 def run(trial: Trial, newer: str) -> None:
     trial.create()
     writes: list[tuple[int, str]] = []
-    with Load(trial.running, GROUPS - len(QUIET), writes) as load:
+    with Writes(trial.running, GROUPS - len(QUIET), writes) as load:
         load.await_writes()
         level = upgrade(trial, newer, load)
         load.await_writes()
@@ -130,12 +116,12 @@ def run(trial: Trial, newer: str) -> None:
         expect(found.count(found[0]) == len(found), f"group {group} has different states: {found}")
 
     for server in trial.running:
-        server.end()
+        server.kill()
     for server in trial.running:
-        server.start()
+        server.start().await_open()
     in_parallel(trial.running, writes, check)
-    wait_until(lambda: all(of_groups(server, "level") == level for server in trial.running),
-               "the new level at all hosts after a restart")
+    until("the new level at all hosts after a restart",
+          lambda: all(of_groups(server, "level") == level for server in trial.running))
     trial.ctl("upgrade", [1], 0, f"upgraded 0 groups; {GROUPS} needed no change")
     print(f"{GROUPS} groups were upgraded, and all {len(writes)} acknowledged writes were read")
 
@@ -150,7 +136,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

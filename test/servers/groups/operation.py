@@ -9,26 +9,20 @@ is retried, except those that the test interrupts."""
 import argparse
 import concurrent.futures
 import contextlib
+import functools
 import http.client
 import itertools
 import json
 import os
-import pathlib
 import random
-import re
-import shlex
-import shutil
 import signal
 import subprocess
-import sys
-import tempfile
-import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
-from typing import Any
 
-sys.dont_write_bytecode = True
-from hosts import PATIENCE, Failure, reserved_address, wait_until  # noqa: E402
+from cluster import (SHARD_SERVER, Client, Cluster, Json, Load, Server, expect, run_page, spawn,
+                     until)
+from hosts import PATIENCE
 
 CLIENTS = 4
 WRITE_PAUSE = 0.01  # seconds; every write is read back, so their number must stay moderate
@@ -36,140 +30,68 @@ DUPLICATE = 33  # the key of a second server with ID 3
 Write = tuple[int, str]  # group and key; the value is the key
 
 
-def expect(is_true: object, what: object) -> None:
-    if not is_true:
-        raise Failure(str(what)[:3000])
-
-
-class Server:
-    client_flag = "--listen"
-    open_message = "listening on"
-
-    def __init__(self, program: str, number: int, root: pathlib.Path, peer: str, at: str) -> None:
-        self.number = number
-        self.peer = peer
-        self.at = at
-        self.directory = root / f"data{number}"
-        self.output = root / f"output{number}"
-        self.command = [program, "--id", str(number), "--dir", str(self.directory), "--peer", peer,
-                        self.client_flag, at]
-
-    def start(self, *more: str) -> None:
-        with self.output.open("w") as output:
-            self.process = subprocess.Popen([*self.command, *more], stdout=output, stderr=output)
-
-        def listens() -> bool:
-            expect(self.process.poll() is None, f"host {self.number} has exited")
-            return self.open_message in self.output.read_text()
-        wait_until(listens, f"host {self.number} to open")
-
-    def run(self, flags: str) -> subprocess.CompletedProcess[str]:
-        """Runs the program with flags that make it exit."""
-        return subprocess.run([*self.command, *flags.split()], capture_output=True, text=True,
-                              check=False, timeout=PATIENCE)
-
-    def end(self, how: signal.Signals = signal.SIGKILL) -> int:
-        self.process.send_signal(how)
-        return self.process.wait(PATIENCE)
-
-    def status(self, path: str = "/v1/status") -> Any:  # noqa: ANN401
-        with contextlib.closing(http.client.HTTPConnection(self.at, timeout=PATIENCE)) as link:
-            link.request("GET", path)
-            return json.load(link.getresponse())
-
-
-class StockServer(Server):
-    """A single node, for the tests in ../released."""
-    client_flag = "--client"
-    open_message = "clients at"
-
-
-class Client(contextlib.AbstractContextManager["Client"]):
+class GroupClient(contextlib.AbstractContextManager["GroupClient"]):
     """Posts to random servers until one has the group and answers. The list may change."""
 
     def __init__(self, servers: Sequence[Server]) -> None:
         self.servers = servers
-        self.links: dict[Server, http.client.HTTPConnection] = {}
+        self.links: dict[Server, Client] = {}
 
     def __exit__(self, *_: object) -> None:
         for link in self.links.values():
             link.close()
 
-    def post(self, group: int, route: str, **body: str) -> Any:  # noqa: ANN401
+    def post(self, group: int, route: str, **body: str) -> Json:
         """Each key is always written with the same value, so a write may be repeated."""
-        end = time.monotonic() + PATIENCE
-        for tries in itertools.count():
-            server = random.choice(list(self.servers))
-            link = self.links.setdefault(
-                server, http.client.HTTPConnection(server.at, timeout=PATIENCE))
-            try:
-                link.request("POST", f"/v1/groups/{group}/{route}", json.dumps(body).encode(),
-                             {"Content-Type": "application/json"})
-                response = link.getresponse()
-                answer = json.load(response)
-                if response.status == 200:
-                    break
-                expect(response.status in (503, 520) or answer["error"] == "wrong_group", answer)
-            except (OSError, http.client.HTTPException) as error:
-                link.close()
-                answer = error
-            expect(time.monotonic() < end, f"group {group} does not answer: {answer}")
-            time.sleep(min(tries, 20) * 0.005)
-        return answer["result"]
+        def attempt() -> Json:
+            """A host without the group answers at once, so the others are tried without a pause."""
+            for server in sorted(list(self.servers), key=lambda _: random.random()):
+                link = self.links.setdefault(server, Client(server.at, seconds=PATIENCE))
+                try:
+                    status, answer = link.send(f"/v1/groups/{group}/{route}", body).receive()
+                    if status == 200:
+                        return answer
+                    expect(status in (503, 520) or answer["error"] == "wrong_group", answer)
+                except (OSError, http.client.HTTPException):
+                    link.close()
+            return None
+        return until(f"group {group} answers", attempt, PATIENCE)["result"]
 
 
 def in_parallel(servers: Sequence[Server], writes: Sequence[Write],
-                each: Callable[[Client, int, str], None]) -> None:
+                each: Callable[[GroupClient, int, str], None]) -> None:
     def work(first: int) -> None:
-        with Client(servers) as client:
+        with GroupClient(servers) as client:
             for group, key in writes[first::CLIENTS]:
                 each(client, group, key)
     with concurrent.futures.ThreadPoolExecutor(CLIENTS) as pool:
         list(pool.map(work, range(CLIENTS)))
 
 
-def put(client: Client, group: int, key: str) -> None:
+def put(client: GroupClient, group: int, key: str) -> None:
     client.post(group, "commands/put", key=key, value=key)
 
 
-def check(client: Client, group: int, key: str) -> None:
+def check(client: GroupClient, group: int, key: str) -> None:
     expect(client.post(group, "queries/get", key=key) == key, f"group {group} has lost {key}")
 
 
-class Load(contextlib.AbstractContextManager["Load"]):
+class Writes(Load):
     """Writes new keys to random groups, and appends the acknowledged ones to `writes`."""
 
     def __init__(self, servers: Sequence[Server], groups: int, writes: list[Write]) -> None:
-        self.writes = writes
-        self.must_end = threading.Event()
-        self.errors: list[Exception] = []
-        self.threads = [threading.Thread(target=self.run, args=(servers, groups, n), daemon=True)
-                        for n in range(CLIENTS)]
-        for thread in self.threads:
-            thread.start()
+        keys = itertools.count()
 
-    def run(self, servers: Sequence[Server], groups: int, number: int) -> None:
-        keys = (f"{number}-{count}" for count in itertools.count())
-        try:
-            with Client(servers) as client:
-                while not self.must_end.wait(WRITE_PAUSE):
-                    write = (random.randint(1, groups), next(keys))
-                    put(client, *write)
-                    self.writes.append(write)
-        except Exception as error:  # noqa: BLE001
-            self.errors.append(error)
+        def step(client: GroupClient) -> str:
+            write = (random.randint(1, groups), f"key{next(keys)}")
+            put(client, *write)
+            writes.append(write)
+            return "applied"
+        super().__init__([functools.partial(step, GroupClient(servers)) for _ in range(CLIENTS)],
+                         WRITE_PAUSE)
 
     def await_writes(self) -> None:
-        goal = len(self.writes) + 50
-        wait_until(lambda: bool(self.errors) or len(self.writes) >= goal, "acknowledged writes")
-        expect(not self.errors, self.errors)
-
-    def __exit__(self, failed: object, *_: object) -> None:
-        self.must_end.set()
-        if not failed:
-            for thread in self.threads:
-                thread.join()
-            expect(not self.errors, self.errors)
+        self.progress("applied", 50, PATIENCE)
 
 
 @contextlib.contextmanager
@@ -180,50 +102,46 @@ def timed(what: str) -> Iterator[None]:
 
 
 class Trial:
-    def __init__(self, tool: str, servers: dict[int, Server], root: pathlib.Path,
-                 groups: int) -> None:
-        self.tool = tool
-        self.servers = servers
-        self.root = root
+    def __init__(self, cluster: Cluster, groups: int) -> None:
+        self.cluster, self.servers, self.root = cluster, cluster.servers, cluster.folder
         self.groups = groups
         self.all = f"1-{groups}"
-        self.running: list[Server] = []
+        self.running: list[Server] = []  # the hosts that clients use
         self.writes: list[Write] = []
 
     def start(self, number: int) -> None:
-        self.servers[number].start()
+        self.servers[number].start().await_open()
         self.running.append(self.servers[number])
 
     def command(self, line: str, at: Sequence[int]) -> list[str]:
-        addresses = ",".join(self.servers[number].at for number in at)
-        return [self.tool, "--at", addresses, "--wait", str(PATIENCE), *line.split()]
+        return [self.cluster.quoratectl, "--at", self.cluster.at(*at), "--wait", str(PATIENCE),
+                *line.split()]
 
     def ctl(self, line: str, at: Sequence[int], code: int = 0, text: str = "") -> str:
-        done = subprocess.run(self.command(line, at), capture_output=True, text=True, check=False,
-                              cwd=self.root, timeout=3 * PATIENCE)
+        done = self.cluster.try_ctl("--wait", PATIENCE, *line.split(), at=at)
         expect(done.returncode == code and text in done.stdout + done.stderr,
                f"'{line}' exited with {done.returncode}:\n{done.stdout}{done.stderr}")
         return done.stdout
 
-    def json(self, line: str, at: Sequence[int]) -> Any:  # noqa: ANN401
+    def json(self, line: str, at: Sequence[int]) -> Json:
         return json.loads(self.ctl(f"{line} --json", at))
 
     def interrupt(self, line: str, at: Sequence[int], how: signal.Signals) -> None:
         """Signals the command when the last host of `at` has a quarter of the groups."""
         target = self.servers[at[-1]]
         command = [*self.command(line, at), "--parallel", str(min(32, 1 + self.groups // 20))]
-        with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
-                              text=True) as run:
+        with spawn(*command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True) as run:
             try:
-                wait_until(lambda: run.poll() is not None or
-                           target.status()["groups"] >= self.groups // 4, f"'{line}' to begin")
+                until(f"'{line}' to begin",
+                      lambda: run.poll() is not None or
+                      target.status()["groups"] >= self.groups // 4, PATIENCE, pause=0.05)
             finally:
                 run.send_signal(how)
             output = run.communicate(timeout=PATIENCE)[0]
         # On a slow machine the command may end before this test sees its progress.
         expect(run.returncode in (-how, 0), f"'{line}' exited with {run.returncode}:\n{output}")
         print(f"          '{line}' " + ("was interrupted" if run.returncode else "ended first") +
-              f" with {target.status()['groups']} groups on host {target.number}")
+              f" with {target.status()['groups']} groups on host {target.id}")
 
     def layout(self, at: Sequence[int]) -> list[tuple[int, list[int], list[int]]]:
         groups = self.json("groups", at)["groups"]
@@ -252,7 +170,7 @@ class Trial:
             return all(server.status()["resting"] == self.groups for server in self.running)
 
         def wakes_nothing() -> bool:  # on a slow machine, a link may break and wake the groups
-            wait_until(all_rest, "all groups to rest")
+            until("all groups to rest", all_rest, PATIENCE)
             with timed("list hosts and groups"):
                 self.ctl("hosts", [1], 0, self.servers[3].at)
                 self.ctl("groups", [1], 0, f"{self.groups} groups")
@@ -293,9 +211,9 @@ class Trial:
 
     def duplicate_id(self) -> None:
         """An empty process with the ID of host 3 must not hide the real one."""
-        self.servers[DUPLICATE].start()
+        self.servers[DUPLICATE].start().await_open()
         self.ctl("drain 3", [1, DUPLICATE, 4], 1, "are both host 3")
-        self.servers[DUPLICATE].end()
+        self.servers[DUPLICATE].kill()
 
     def drain(self) -> None:
         with timed("drain host 1, in two runs"):
@@ -303,7 +221,7 @@ class Trial:
             self.ctl("drain 1", [1, 4], 0, "host 1 has no replica, and can be stopped")
         expect(self.servers[1].status()["groups"] == 0, "the drained host has replicas")
         self.running.remove(self.servers[1])
-        expect(self.servers[1].end(signal.SIGTERM) == 0, "host 1 did not stop cleanly")
+        self.servers[1].stop()
         self.expect_all_on(2, 3, 4)
 
     def back_up_and_restore(self) -> None:
@@ -315,7 +233,7 @@ class Trial:
             self.ctl("verify backup", [2], 0, f"intact: {self.groups} groups")
         restored = self.servers[9]
         with timed("restore"):
-            restored.start("--name", "restored", "--restore", str(self.root / "backup"))
+            restored.start("--name", "restored", "--restore", self.root / "backup").await_open()
         with timed(f"read {len(before)} writes from the restored host"):
             in_parallel([restored], before, check)
         self.ctl("groups", [2, 9], 1, "different clusters")
@@ -330,7 +248,7 @@ class Trial:
         """The restored host 9 is the only member of each group."""
         hosts = (7, 8, 9)
         for number in (7, 8):
-            self.servers[number].start("--name", "restored")
+            self.servers[number].start("--name", "restored").await_open()
         line = f"add {self.all} 7,8"
         self.ctl(f"plan {line}", hosts, 0, f"{self.all}: add hosts 7,8")
         expect(self.servers[7].status()["groups"] == 0, "a dry run has added a host")
@@ -342,23 +260,23 @@ class Trial:
 
         def preferred_leaders() -> set[int]:
             """Empty unless each group is led by its only member with a priority."""
-            groups = self.servers[9].status("/v1/groups")["groups"]
+            groups = self.servers[9].get("/v1/groups")["groups"]
             are_led = all([m["id"] for m in g["members"] if m["priority"]] == [g["leader"]]
                           for g in groups)
             return {g["leader"] for g in groups} if are_led else set()
-        wait_until(lambda: len(preferred_leaders()) >= (3 if self.groups >= 30 else 1),
-                   "the leaders to spread")
-        self.servers[9].end()
+        until("the leaders to spread",
+              lambda: len(preferred_leaders()) >= (3 if self.groups >= 30 else 1), PATIENCE)
+        self.servers[9].kill()
         in_parallel([self.servers[7], self.servers[8]], writes, check)
         for number in (7, 8):
-            self.servers[number].end()
+            self.servers[number].kill()
 
     def recover(self, writes: Sequence[Write]) -> None:
         """Of the hosts 7, 8 and 9, only the first is left."""
         survivor = self.servers[7]
 
         def run(flags: str) -> subprocess.CompletedProcess[str]:
-            return survivor.run(f"--name restored {flags}")
+            return survivor.run(*f"--name restored {flags}".split())
 
         def expect_refusal(flags: str, text: str) -> None:
             done = run(flags)
@@ -378,31 +296,30 @@ class Trial:
         expect(run(f"{both} --except 4").stdout.startswith("group 2: the log ends"), "group 2")
         done = run(f"{both} --recover")
         expect(done.stdout.splitlines()[-1:] == ["2 groups recovered"], done)
-        survivor.start("--name", "restored")
+        survivor.start("--name", "restored").await_open()
         expect_refusal(both, "stop the host first")
         in_parallel([survivor], writes, check)
-        survivor.end()
+        survivor.kill()
 
     def same_name(self) -> None:
         """A restored host has the name of the original ones."""
         restored = self.servers[10]
         restore = f"--restore {self.root / 'backup'}"
         for groups in "3-2", "1-", "1-99999999999":
-            expect(restored.run(f"{restore} --groups {groups}").returncode == 2, groups)
-        restored.start("--restore", str(self.root / "backup"), "--groups", "2-3")
+            expect(restored.run(*f"{restore} --groups {groups}".split()).returncode == 2, groups)
+        restored.start("--restore", self.root / "backup", "--groups", "2-3").await_open()
         expect(restored.status()["groups"] == 2, restored.status())
-        restored.end()
-        shutil.rmtree(restored.directory)
-        restored.start("--restore", str(self.root / "backup"))
-        wait_until(lambda: restored.status()["leading"] == self.groups, "the restored groups")
+        restored.wipe()
+        restored.start("--restore", self.root / "backup").await_open()
+        until("the restored groups", lambda: restored.status()["leading"] == self.groups, PATIENCE)
         self.ctl(f"create {self.groups + 1}", [2, 10], 1, "restored or recovered")
-        restored.end()
+        restored.kill()
 
     def replace(self) -> None:
         lost = self.servers[2]
-        lost.end()
+        lost.kill()
         self.running.remove(lost)
-        shutil.rmtree(lost.directory)
+        lost.wipe()
         self.start(5)
         self.ctl("hosts", [3], 0, "MISSING")
         self.ctl(f"create {self.groups + 1} --wait 1", [3, 5], 1, "cannot tell")
@@ -422,10 +339,11 @@ class Trial:
         self.ctl('--group 2 query get {"key":"k"}', [6], 0, '"v"')
         self.ctl("--group 2 members", [6], 0, "majority of (3,4,5)")
         self.ctl("--group 2 priority 4 7", [6])
-        wait_until(lambda: self.servers[4].status("/v1/groups/2/members")["members"][1]["priority"]
-                   == 7, "the new priority")
+        until("the new priority",
+              lambda: self.servers[4].get("/v1/groups/2/members")["members"][1]["priority"]
+              == 7, PATIENCE)
         self.ctl("add 2 6", [3, 6], 0, "extended 1 group")
-        members = self.servers[4].status("/v1/groups/2/members")["members"]
+        members = self.servers[4].get("/v1/groups/2/members")["members"]
         expect(members[1]["priority"] == 7, "'add' has changed a group's own priorities")
         self.ctl("--group 2 remove 6", [4])
         expect(self.servers[6].status()["groups"] == 1, "host 6 has kept group 2")
@@ -438,27 +356,27 @@ class Trial:
     def new_address(self) -> None:
         """Host 6 has only group 1."""
         moved = self.servers[6]
-        moved.end(signal.SIGTERM)
-        moved.command[moved.command.index(moved.peer)] = self.servers[1].peer  # host 1 has left
-        moved.start()
-        wait_until(lambda: moved.status()["degraded"] == 1, "a warning of the old address")
+        moved.stop()
+        moved.peer = self.servers[1].peer  # host 1 has left
+        moved.start().await_open()
+        until("a warning of the old address", lambda: moved.status()["degraded"] == 1, PATIENCE)
         self.ctl("groups trouble", [6], 0, "run 'quoratectl address 6'")
         self.ctl("address 6", [6], 0, "updated 1 group")
-        wait_until(lambda: moved.status()["degraded"] == 0, "the new address")
+        until("the new address", lambda: moved.status()["degraded"] == 0, PATIENCE)
 
     def destroy(self) -> None:
         """Host 6 misses the end of group 1, and keeps an orphan."""
-        self.servers[6].end()
+        self.servers[6].kill()
         with timed(f"destroy {self.groups} groups"):
             self.ctl(f"destroy {self.all} force --parallel 128", [3], 0,
                      f"destroyed {self.groups} groups")
-        self.servers[6].start()
-        wait_until(lambda: self.servers[6].status()["orphans"] == 1, "an orphan")
+        self.servers[6].start().await_open()
+        until("an orphan", lambda: self.servers[6].status()["orphans"] == 1, PATIENCE)
         self.ctl("groups trouble", [6], 0, "orphan on host 6")
         self.ctl("destroy 1", [6], 1, "delete them with 'drop 1 force'")
         self.ctl("drop 1 on 6", [6], 1, "all copies")
         self.ctl("drop 1 force", [6], 0, "dropped 1 group")
-        wait_until(lambda: not self.layout([3, 4, 5, 6]), "all replicas to be deleted")
+        until("all replicas to be deleted", lambda: not self.layout([3, 4, 5, 6]), PATIENCE)
         self.ctl(f"destroy {self.all} force", [3], 0, "destroyed 0 groups")
 
     def run(self) -> None:
@@ -466,7 +384,7 @@ class Trial:
         self.look()
         self.refuse_and_plan()
         self.duplicate_id()
-        with Load(self.running, self.groups, self.writes) as load:
+        with Writes(self.running, self.groups, self.writes) as load:
             for step in (self.drain, self.back_up_and_restore, self.replace):
                 load.await_writes()
                 step()
@@ -479,42 +397,17 @@ class Trial:
 
 
 @contextlib.contextmanager
-def new_trial(server: str, tool: str, hosts: int, groups: int,
-              kind: type[Server] = Server) -> Iterator[Trial]:
-    """No host is started yet. Ends them all, and prints their output after a failure."""
-    with contextlib.ExitStack() as stack:
-        root = pathlib.Path(stack.enter_context(
-            tempfile.TemporaryDirectory(prefix="quorate-operation.")))
-        servers = {n: kind(server, n, root, stack.enter_context(reserved_address()),
-                           stack.enter_context(reserved_address())) for n in range(1, hosts + 1)}
-        try:
-            yield Trial(os.path.abspath(tool), servers, root, groups)
-        except Failure:
-            for each in servers.values():
-                if each.output.exists():
-                    print(f"host {each.number}:\n{each.output.read_text()[-2000:]}")
-            raise
-        finally:
-            for each in servers.values():
-                if hasattr(each, "process"):
-                    each.end()
+def new_trial(server: str, tool: str, hosts: int, groups: int) -> Iterator[Trial]:
+    """No host is started yet."""
+    with Cluster(server, ids=range(1, hosts + 1), program=SHARD_SERVER, quoratectl=tool,
+                 patience=PATIENCE) as cluster:
+        yield Trial(cluster, groups)
 
 
-def follow_the_manual(server: str, tool: str, root: pathlib.Path, name: str) -> None:
-    page = (pathlib.Path(__file__).resolve().parents[3] / "doc" / name).read_text()
-    script = re.findall(r"(?s)<!-- run by test/servers/groups/operation.py -->\n```sh\n(.*?)```", page)[0]
-    with contextlib.ExitStack() as stack:
-        addresses = {shown: stack.enter_context(reserved_address())
-                     for shown in set(re.findall(r"127\.0\.0\.1:7\d+", script))}
-        for shown, used in (("/tmp/shards", str(root / name)), *addresses.items(),
-                            ("build/demo/bin/shard_server", server),
-                            ("build/demo/bin/quoratectl", tool)):
-            script = script.replace(shown, shlex.quote(used))
-        script = f"trap 'kill $(jobs -p); wait' EXIT\n{script}"
-        done = subprocess.run(["timeout", str(PATIENCE), "bash", "-ec", script],
-                              capture_output=True, text=True, check=False)
+def follow_the_manual(server: str, tool: str, page: str) -> None:
+    printed = run_page(f"doc/{page}", "test/servers/groups/operation.py", [server, tool])
     for text in ('"outcome":"applied"', '"result":"b"'):
-        expect(text in done.stdout, done.stdout + done.stderr)
+        expect(text in printed, printed)
 
 
 def main() -> None:
@@ -526,17 +419,12 @@ def main() -> None:
     os.environ.pop("QUORATE_TOKEN", None)
     # A background job ignores SIGINT, and quoratectl would inherit that.
     signal.signal(signal.SIGINT, signal.default_int_handler)
-    with (new_trial(given.server, given.quoratectl, 10, given.groups) as trial,
-          reserved_address() as peer, reserved_address() as at):
-        (trial.root / "duplicate").mkdir()
-        trial.servers[DUPLICATE] = Server(given.server, 3, trial.root / "duplicate", peer, at)
+    with new_trial(given.server, given.quoratectl, 10, given.groups) as trial:
+        trial.cluster.add(DUPLICATE).id = 3
         for page in "groups.md", "hosts.md":
-            follow_the_manual(given.server, given.quoratectl, trial.root, page)
+            follow_the_manual(given.server, given.quoratectl, page)
         trial.run()
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

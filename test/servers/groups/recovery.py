@@ -8,12 +8,9 @@ Groups 1 and 2 are on all four hosts, and each survivor recovers one. Group 3 ke
 Then two servers and a witness lose a server while their groups are exposed."""
 import argparse
 import re
-import signal
-import sys
 
-sys.dont_write_bytecode = True
-from hosts import Failure, wait_until  # noqa: E402
-from operation import Server, Trial, Write, check, expect, in_parallel, new_trial, put  # noqa: E402
+from cluster import Server, expect, until
+from operation import Trial, Write, check, in_parallel, new_trial, put
 
 LOST = "--lost 3 --lost 4"
 SURVIVORS = (1, 2)
@@ -29,17 +26,17 @@ def lose_two_hosts(trial: Trial) -> list[Write]:
     in_parallel(trial.running, writes, put)
     for number in SURVIVORS:  # a linearizable read waits until the replica has the write
         in_parallel([trial.servers[number]], writes, check)
-    trial.running.pop(0).end(signal.SIGTERM)
+    trial.running.pop(0).stop()
     in_parallel(trial.running, [(2, "late")], put)
     while trial.running:
-        trial.running.pop().end()
+        trial.running.pop().kill()
     return [*writes, (2, "late")]
 
 
 def log_ends(server: Server) -> dict[int, tuple[int, int]]:
     """The term and index for each group that has no quorum."""
     found = re.findall(r"group (\d+): the log ends at index (\d+) of term (\d+)",
-                       server.run(LOST).stdout)
+                       server.run(*LOST.split()).stdout)
     return {int(group): (int(term), int(index)) for group, index, term in found}
 
 
@@ -48,12 +45,12 @@ def run(trial: Trial) -> None:
     first, second = (log_ends(trial.servers[number]) for number in SURVIVORS)
     expect(set(first) == set(second) == {1, 2} and first[2] < second[2], (first, second))
     for number, other in (SURVIVORS, SURVIVORS[::-1]):
-        done = trial.servers[number].run(f"{LOST} --except {other} --recover")
+        done = trial.servers[number].run(*f"{LOST} --except {other} --recover".split())
         expect(done.stdout.endswith("\n1 groups recovered\n"), done)
         trial.start(number)
 
     advice = "host 1 (members 1) and host 2 (members 1,2,3,4) have different groups"
-    wait_until(lambda: advice in trial.ctl("groups trouble", SURVIVORS), "the old replica")
+    until("the old replica", lambda: advice in trial.ctl("groups trouble", SURVIVORS))
     trial.ctl("--group 1 members", SURVIVORS, 1, "'groups trouble' without --group")
     trial.ctl("drop 1 on 1", SURVIVORS, 1, "use 'drop ID on HOST force'")
     trial.ctl("drop 1-2 on 1 force", SURVIVORS, 0, "for a single group, deletes any other replica")
@@ -69,7 +66,7 @@ def run(trial: Trial) -> None:
 def run_with_witness(trial: Trial) -> None:
     """Host 3 is the witness. Nobody tells quoratectl so."""
     first, second, witness, _ = trial.servers.values()
-    witness.command.append("--witness")
+    witness.flags.append("--witness")
     for number in (1, 2, 3):
         trial.start(number)
     trial.ctl("create 1-2", [1, 2, 3], 0, "created 2 groups")
@@ -82,20 +79,20 @@ def run_with_witness(trial: Trial) -> None:
     in_parallel([second], writes, check)
     trial.ctl("backup today", [3], 0, "3 groups")
 
-    second.end()
+    second.kill()
     in_parallel([first, witness], [(group, "late") for group, _ in writes], put)
     trial.ctl("groups trouble", [1], 0, "exposed: host 2 is missing")
     expect(first.status()["exposed"] == 3, first.status())
-    first.end()
-    second.start()
-    wait_until(lambda: "waits for the server with its newest writes" in str(second.status()),
-               "host 2 to say why it has no leader")
+    first.kill()
+    second.start().await_open()
+    until("host 2 to say why it has no leader",
+          lambda: "waits for the server with its newest writes" in str(second.status()))
 
-    second.end()
-    witness.end()
-    refused = witness.run("--lost 1 --lost 2 --recover")
+    second.kill()
+    witness.kill()
+    refused = witness.run(*"--lost 1 --lost 2 --recover".split())
     expect("is a witness" in refused.stderr and refused.stdout.count("ends at") == 3, refused)
-    done = second.run("--lost 1 --lost 3 --recover")
+    done = second.run(*"--lost 1 --lost 3 --recover".split())
     expect(done.stdout.endswith("\n3 groups recovered\n"), done)
     for number in (2, 3, 4):
         trial.start(number)
@@ -117,7 +114,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

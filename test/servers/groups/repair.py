@@ -8,18 +8,12 @@ three replicas and each host its share. Then the catalog loses its quorum, and w
 With --idle, it instead measures the CPU time of three hosts whose groups rest."""
 import argparse
 import collections
-import os
-import pathlib
-import shutil
-import sys
 import time
-from collections.abc import Sequence
 
-sys.dont_write_bytecode = True
-from catalog import Fleet, send  # noqa: E402
-from hosts import Failure, wait_until  # noqa: E402
-from operation import (Load, Server, Trial, check, expect, in_parallel, new_trial,  # noqa: E402
-                       put, timed)
+from catalog import Fleet, send
+from cluster import expect, until
+from hosts import PATIENCE
+from operation import Trial, Writes, check, in_parallel, new_trial, put, timed
 
 REPAIR_SECONDS = 120
 SHARE_TOLERANCE = 0.1
@@ -32,23 +26,20 @@ class Hosts(Fleet):
         super().__init__(trial)
         self.flags = flags
 
-    def start(self, *numbers: int, more: Sequence[str] = ()) -> None:
-        founders = ",".join(f"{n}={self.servers[n].peer}" for n in (1, 2, 3))
-        for n in numbers:
-            self.servers[n].start("--found", founders, *self.flags, *more)
-            self.trial.running.append(self.servers[n])
+    def flags_of(self, number: int) -> list[str]:
+        return self.flags
 
     def catalog(self) -> dict:
-        return self.trial.running[0].status("/v1/catalog")
+        return self.trial.running[0].get("/v1/catalog")
 
     def replicas(self) -> dict[int, dict[int, dict]]:
         """What each running host lists, by group and host."""
         found = collections.defaultdict(dict)
         for server in self.trial.running:
             after = 0
-            while page := server.status(f"/v1/groups?after={after}&limit=1000")["groups"]:
+            while page := server.get(f"/v1/groups?after={after}&limit=1000")["groups"]:
                 for replica in page:
-                    found[replica["group"]][server.number] = replica
+                    found[replica["group"]][server.id] = replica
                 after = page[-1]["group"]
         return found
 
@@ -71,11 +62,10 @@ class Hosts(Fleet):
 
     def await_repair(self, what: str, delay: int = 0) -> None:
         due = time.monotonic() + delay
-        wait_until(lambda: self.is_balanced() and self.is_repaired(), what,
-                   delay + REPAIR_SECONDS, 1)
+        until(what, lambda: self.is_balanced() and self.is_repaired(), delay + REPAIR_SECONDS, 1)
         took = time.monotonic() - due
-        wait_until(lambda: self.catalog()["phase"] == "settled" and self.is_balanced(),
-                   "the autopilot to settle")
+        until("the autopilot to settle",
+              lambda: self.catalog()["phase"] == "settled" and self.is_balanced(), PATIENCE)
         replicas, leaders = self.shares()
         counts = self.catalog()
         print(f"{took:6.1f} s  {what}: replicas {replicas}, leaders {leaders}; this leader has "
@@ -89,7 +79,7 @@ def lose_the_catalog(f: Hosts) -> None:
     expect(len(spared) > f.trial.groups / 4, f"only {len(spared)} groups keep their quorum")
     f.kill(*victims)
     f.await_phase("leaderless")
-    restarted = f.trial.running[0].number
+    restarted = f.trial.running[0].id
     f.kill(restarted)
     f.start(restarted)
     f.await_ready()
@@ -107,13 +97,13 @@ def repair(f: Hosts, dead_after: int) -> None:
     f.start(1, 2, 3, 4)
     f.await_repair("creation")
     f.write(range(1, trial.groups + 1))
-    with Load(trial.running, trial.groups, trial.writes) as load:
+    with Writes(trial.running, trial.groups, trial.writes) as load:
         load.await_writes()
         f.kill(f.catalog()["leader"])
         f.await_repair("after dead_after for the catalog's leader", dead_after)
         wiped = f.catalog()["leader"]
         f.kill(wiped)
-        shutil.rmtree(f.servers[wiped].directory)
+        f.servers[wiped].wipe()
         f.start(wiped)
         expect(send(f.servers[wiped].at, "/ready")[0] == 503, "the wiped host is ready at once")
         f.await_repair("after the next leader was wiped")
@@ -126,25 +116,19 @@ def repair(f: Hosts, dead_after: int) -> None:
         in_parallel(trial.running, trial.writes, check)
 
 
-def cpu_seconds(server: Server) -> float:
-    fields = pathlib.Path(f"/proc/{server.process.pid}/stat").read_text().rsplit(")")[-1].split()
-    return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
-
-
 def idle(f: Hosts, seconds: int) -> None:
     servers = f.trial.running
     with timed(f"{f.trial.groups} groups are created and settled"):
         f.start(1, 2, 3)
-        wait_until(lambda: f.catalog()["phase"] == "settled", "the groups", 1200, 1)
-    wait_until(lambda: all(s.status()["resting"] == f.trial.groups for s in servers), "rest",
-               pause=1)
-    before = [cpu_seconds(s) for s in servers]
+        until("the groups", lambda: f.catalog()["phase"] == "settled", 1200, 1)
+    until("rest", lambda: all(s.status()["resting"] == f.trial.groups for s in servers), PATIENCE,
+          pause=1)
+    before = [s.cpu_seconds() for s in servers]
     time.sleep(seconds)  # the interval that is measured
-    cores = [(cpu_seconds(s) - b) / seconds for s, b in zip(servers, before, strict=True)]
+    cores = [(s.cpu_seconds() - b) / seconds for s, b in zip(servers, before, strict=True)]
     for server, used in zip(servers, cores, strict=True):
-        pages = int(pathlib.Path(f"/proc/{server.process.pid}/statm").read_text().split()[1])
-        kib = pages * os.sysconf("SC_PAGESIZE") / 1024 / f.trial.groups
-        print(f"host {server.number}: {used:.1%} of a core, {kib:.1f} KiB for each group")
+        kib = server.resident_bytes() / 1024 / f.trial.groups
+        print(f"host {server.id}: {used:.1%} of a core, {kib:.1f} KiB for each group")
         expect(kib < IDLE_KIB_MAX, "idle groups take too much memory")
     f.ctl("catalog backup records")
     size = (f.trial.root / "records").stat().st_size
@@ -170,14 +154,11 @@ def main() -> None:
                 idle(f, given.idle)
             else:
                 repair(f, given.dead_after)
-        except Failure:
+        except AssertionError:
             if trial.running:
                 print(f.catalog(), f.shares())
             raise
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

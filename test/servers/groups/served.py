@@ -5,18 +5,14 @@
 import argparse
 import json
 import os
-import pathlib
 import re
-import shutil
 import signal
 import socket
-import subprocess
-import sys
 from collections.abc import Sequence
 
-sys.dont_write_bytecode = True
-from hosts import PATIENCE, Failure, wait_until  # noqa: E402
-from operation import Server, Trial, check, expect, in_parallel, new_trial, put  # noqa: E402
+from cluster import ROOT, Server, expect, run, until
+from hosts import PATIENCE
+from operation import Trial, check, in_parallel, new_trial, put
 
 GROUPS = 12
 WRITES = [(group, "key") for group in range(1, GROUPS + 1)]
@@ -25,30 +21,24 @@ TOKEN = "a" * 32
 
 def found(trial: Trial, listed: Sequence[int], *flags: str) -> None:
     """Gives every host the same list."""
-    members = ",".join(f"{number}={trial.servers[number].peer}" for number in listed)
-    for server in trial.servers.values():
-        server.command += ["--found", members, "--stable-after", "1100", *flags]
+    members = trial.cluster.members(*listed)
+    trial.cluster.add_flags("--found", members, "--stable-after", "1100", *flags)
 
 
 def await_placement(server: Server, groups: int, replicas: int, hosts: int,
                     patience: float = PATIENCE) -> None:
     def is_settled() -> bool:
-        now = server.status("/v1/catalog")
+        now = server.get("/v1/catalog")
         stored = [host["stored"] for host in now["hosts"] if host["stored"]]
         return (now["phase"] == "settled" and now["groups"]["live"] == groups and
                 len(stored) == hosts and sum(stored) == groups * replicas)
-    wait_until(is_settled, f"{replicas} replicas of {groups} groups on {hosts} hosts", patience)
+    until(f"{replicas} replicas of {groups} groups on {hosts} hosts", is_settled, patience)
 
 
 def exits(server: Server, flags: str, code: int, text: str) -> str:
-    done = server.run(flags)
+    done = server.run(*flags.split())
     expect(done.returncode == code and text in done.stdout + done.stderr, done)
     return done.stdout
-
-
-def output_of(*command: str) -> str:
-    return subprocess.run(command, capture_output=True, text=True, check=True,
-                          timeout=PATIENCE).stdout
 
 
 def wrong_flags(trial: Trial) -> None:
@@ -72,15 +62,15 @@ def wrong_flags(trial: Trial) -> None:
     for flags in listed, "--autopilot", "--access file":
         exits(host, f"{open_peer} {flags}", 1, "error shard_server: other hosts can reach --peer")
     exits(host, f"{open_peer} --client 0.0.0.0:0", 1, "warning shard_server: other hosts can reach")
-    expect(not host.directory.exists(), "a refused start has made a directory")
+    expect(not host.dir.exists(), "a refused start has made a directory")
 
 
 def too_many_first_groups(trial: Trial) -> None:
     host = trial.servers[1]
     found(trial, [1], "--create", "1-6000000")
-    host.start()
-    wait_until(lambda: "cannot create the first groups" in host.status("/v1/catalog")["text"],
-               "the reason in the status")
+    host.start().await_open()
+    until("the reason in the status",
+          lambda: "cannot create the first groups" in host.get("/v1/catalog")["text"])
 
 
 def life_of_one_host(trial: Trial) -> None:
@@ -90,26 +80,27 @@ def life_of_one_host(trial: Trial) -> None:
     access.write_text(f"ada admin token {TOKEN}\n")
 
     def write() -> str:
-        return output_of("curl", "-s", "-w", "%{http_code}", "--oauth2-bearer", TOKEN, "--json",
-                         '{"key":"a","value":"b"}', f"{host.at}/v1/groups/7/commands/put")
+        return run("curl", "-s", "-w", "%{http_code}", "--oauth2-bearer", TOKEN, "--json",
+                   '{"key":"a","value":"b"}', f"{host.at}/v1/groups/7/commands/put")
     found(trial, [1], "--create", "1-50")
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as manager:
         manager.bind(str(trial.root / "notify"))
         manager.settimeout(PATIENCE)
-        host.command[:0] = ["env", f"NOTIFY_SOCKET={manager.getsockname()}"]
+        host.environment["NOTIFY_SOCKET"] = manager.getsockname()
         host.start("--access", str(access), "--metrics", monitor, "--trace", str(trace),
-                   "--log-format", "json")
+                   "--log-format", "json").await_open()
         expect(manager.recv(1000).startswith(b"READY=1"), "READY")
-        wait_until(lambda: write().endswith("200"), "the first write")
-        metrics = output_of("curl", "-sf", f"{monitor}/metrics")
+        until("the first write", lambda: write().endswith("200"))
+        metrics = run("curl", "-sf", f"{monitor}/metrics")
         for pattern in "quorate_host_groups [1-9]", "quorate_catalog_", r"\w+won_total [1-9]":
             expect(re.search(f"\n{pattern}", metrics), pattern)
-        wait_until(lambda: output_of("curl", "-s", f"{monitor}/ready") == "ready\n", "/ready")
+        until("/ready", lambda: run("curl", "-s", f"{monitor}/ready") == "ready\n")
         access.write_text(f"bob admin token {'b' * 32}\n")
-        host.process.send_signal(signal.SIGHUP)
-        wait_until(lambda: write().endswith("401"), "the reload")
-        expect(host.end(signal.SIGTERM) == 0 and manager.recv(1000) == b"STOPPING=1", "the stop")
-    lines = [json.loads(line) for line in host.output.read_text().splitlines()]
+        host.send_signal(signal.SIGHUP)
+        until("the reload", lambda: write().endswith("401"))
+        host.stop()
+        expect(manager.recv(1000) == b"STOPPING=1", "the stop")
+    lines = [json.loads(line) for line in host.output().splitlines()]
     expect(len(lines) < 30, "the log has a line for each group")
     events = [json.loads(line) for line in trace.read_text().splitlines()]
     expect(any(e.get("group") == 7 and e.get("role") == "leader" for e in events), "the trace")
@@ -121,9 +112,9 @@ def offline_commands(trial: Trial, inspect: str) -> None:
     host, results = trial.servers[1], trial.root / "results"
     in_parallel([host], WRITES, check)
     for server in trial.running:
-        server.end()
-    catalog = json.loads(output_of(inspect, "--json", str(host.directory)))["catalog_group"]
-    output_of(inspect, str(host.directory), "--group", str(catalog))
+        server.kill()
+    catalog = json.loads(run(inspect, "--json", str(host.dir)))["catalog_group"]
+    run(inspect, str(host.dir), "--group", str(catalog))
     exits(host, "--rehearse", 1, "nothing was compared")
     exits(host, f"--rehearse --save-results {results}", 0, f"commands in {GROUPS} groups")
     exits(host, f"--rehearse --compare-results {results} --groups 5,2", 0, "compared: groups 2,5")
@@ -135,11 +126,11 @@ def offline_commands(trial: Trial, inspect: str) -> None:
 
 def shared_restore(trial: Trial, inspect: str) -> None:
     """(rule: shared-restore-exits)"""
-    trial.servers[4].start("--name", "old")
+    trial.servers[4].start("--name", "old").await_open()
     trial.ctl(f"create 1-{GROUPS} on 4", [4])
     in_parallel([trial.servers[4]], WRITES, put)
     trial.ctl("backup backup", [4])
-    trial.servers[4].end()
+    trial.servers[4].kill()
     found(trial, [1, 2, 3], "--create", f"1-{GROUPS}")
     restore = f"--restore {trial.root}/backup"
     shares = [re.findall(r"group (\d+): restored", exits(trial.servers[n], restore, 0, "next: "))
@@ -147,7 +138,7 @@ def shared_restore(trial: Trial, inspect: str) -> None:
     expect(all(shares) and sorted(int(g) for s in shares for g in s) == [g for g, _ in WRITES],
            shares)
     exits(trial.servers[1], restore, 1, "is not empty")
-    shutil.rmtree(trial.servers[4].directory)
+    trial.servers[4].wipe()
     exits(trial.servers[4], f"{restore} --groups 2-6", 0, "5 groups restored")
     for number in 1, 2, 3:
         trial.start(number)
@@ -159,22 +150,22 @@ def shared_restore(trial: Trial, inspect: str) -> None:
 
 def tls_and_options(trial: Trial) -> None:
     tls, host = trial.root / "tls", trial.servers[1]
-    certificates = str(pathlib.Path(__file__).resolve().parents[3] / "example/certificates")
+    certificates = ROOT / "example/certificates"
     exits(host, "--help", 0, "tally: counts")
     exits(host, f"--peer 0.0.0.0:0 --advertise {host.peer}", 1, "pass --peer-tls")
-    output_of(certificates, str(tls), "server", "IP:127.0.0.1")
+    run(certificates, str(tls), "server", "IP:127.0.0.1")
     found(trial, [1, 2], "--create", "1-3", "--client-tls", f"{tls}/server.crt,{tls}/server.key")
-    for n in 1, 2:
-        output_of(certificates, str(tls), str(n), f"URI:quorate://any/{n}")
-        trial.servers[n].start("--peer-tls", f"{tls}/{n}.crt,{tls}/{n}.key,{tls}/authority.crt")
+    trial.cluster.add_peer_tls()
+    for number in 1, 2:
+        trial.start(number)
 
     def ask(path: str, *more: str) -> str:
-        return output_of("curl", "-s", "--cacert", f"{tls}/authority.crt",
-                         f"https://{host.at}{path}", *more)
-    wait_until(lambda: '"result":15' in ask("/v1/groups/3/commands/add", "--json", "{}"), "a write")
+        return run("curl", "-s", "--cacert", f"{tls}/authority.crt",
+                   f"https://{host.at}{path}", *more)
+    until("a write", lambda: '"result":15' in ask("/v1/groups/3/commands/add", "--json", "{}"))
     expect('"here"' in ask("/v1/catalog") and "1.4.2" in ask("/metrics"), "the options")
     expect(re.search(r"\nquorate_certificate_expiry\w+ [1-9]", ask("/metrics")), "peer TLS")
-    expect("got host 1" in host.output.read_text(), "use_host")
+    expect("got host 1" in host.output(), "use_host")
     exits(host, f"--rehearse --save-results {tls}/results", 0, "PASSED")
     exits(host, f"--rehearse --compare-results {tls}/results --step 6", 1, "DIFFERENT: the result")
     exits(host, f"--salvage {tls}/salvaged --groups 13", 1, "declines group 13")
@@ -201,7 +192,4 @@ def main() -> None:
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

@@ -6,37 +6,34 @@
 After every replica has cut its log, all hosts are killed, and no acknowledged write is lost."""
 import argparse
 import pathlib
-import sys
-import tempfile
 
-sys.dont_write_bytecode = True
-from hosts import (  # noqa: E402
-    Failure, Host, ask_all, check_writes, start_all, three_hosts, wait_for_rest, wait_until)
+from cluster import until
+from hosts import PATIENCE, Host, ask_all, check_writes, start_all, three_hosts, wait_for_rest
 
 WRITES_IN_FLIGHT = 256
 
 
 def files_of_groups(hosts: list[Host]) -> set[pathlib.Path]:
     """All but the segments and the type records, which the groups of a host share."""
-    return {path for host in hosts for path in host.disk.rglob("*")
+    return {path for host in hosts for path in host.dir.rglob("*")
             if path.suffix != ".wal" and path.name not in ("command_types", "result_types")}
 
 
 def run(hosts: list[Host], groups: int) -> None:
     start_all(hosts)
     before = files_of_groups(hosts)
-    hosts[0].ask("create", groups)
+    hosts[0].call("create", groups)
     wait_for_rest(hosts, groups)
 
     def are_compacted_after_a_write() -> bool:
-        hosts[0].ask("write_all", WRITES_IN_FLIGHT)
+        hosts[0].call("write_all", WRITES_IN_FLIGHT)
         return all(count == groups for count in ask_all(hosts, "compacted"))
-    wait_until(are_compacted_after_a_write, "every replica to cut its log")
+    until("every replica to cut its log", are_compacted_after_a_write, PATIENCE, 0.2)
     wait_for_rest(hosts, groups)
     for host in hosts:
         host.kill()
     if created := sorted(map(str, files_of_groups(hosts) - before)):
-        raise Failure(f"the groups have created {len(created)} files, such as {created[:3]}")
+        raise AssertionError(f"the groups have created {len(created)} files, such as {created[:3]}")
     start_all(hosts)
     check_writes(hosts, groups)
 
@@ -46,15 +43,11 @@ def main() -> None:
     parser.add_argument("server", help="the program group_server")
     parser.add_argument("--groups", type=int, default=20)
     given = parser.parse_args()
-    with (tempfile.TemporaryDirectory(prefix="quorate-small-states.") as root,
-          three_hosts(given.server, pathlib.Path(root), snapshot_log_bytes=512) as hosts):
+    with three_hosts(given.server, snapshot_log_bytes=512) as hosts:
         for host in hosts:
-            host.command.append(f"outcomes={host.outcomes}")
+            host.flags.append(f"outcomes={host.outcomes}")
         run(hosts, given.groups)
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()
