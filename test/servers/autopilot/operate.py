@@ -5,15 +5,10 @@
 
   operate.py STOCK QUORATECTL"""
 import json
-import pathlib
-import shutil
-import subprocess
 import sys
-import tempfile
 from typing import Any
 
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "serve"))
-from cluster import IDS, PATIENCE, Cluster, ask, cluster_of, free_port, until  # noqa: E402
+from cluster import IDS, Cluster, until
 
 STOCK, QUORATECTL = sys.argv[1:3]
 ZONES = {1: "east", 2: "west", 3: "north"}
@@ -24,11 +19,8 @@ class Operator:
         self.cluster = cluster
 
     def run(self, command: str, *expected: str, code: int = 0) -> str:
-        at = ",".join(f"127.0.0.1:{self.cluster.ports[i]}" for i in IDS)
-        done = subprocess.run([QUORATECTL, "--at", at, *command.split()], capture_output=True,
-                              text=True, timeout=2 * PATIENCE, check=False)
-        output = done.stdout + done.stderr
-        assert done.returncode == code and all(part in output for part in expected), done
+        output = self.cluster.ctl(*command.split(), at=IDS, code=code)
+        assert all(part in output for part in expected), output
         return output
 
     def show(self, command: str) -> dict[str, Any]:
@@ -49,9 +41,9 @@ def enable_zones(cluster: Cluster, op: Operator) -> None:
     op.run("autopilot", "autopilot: off", "runs no autopilot")
     op.run("zone 1 east", "quoratectl upgrade", code=1)
     op.run("autopilot pause", "quoratectl upgrade", code=1)
-    cluster.flags = ["--autopilot", "--stable-after", "1500", "--dead-after", "3600000"]
+    cluster.add_flags("--autopilot", "--stable-after", "1500", "--dead-after", "3600000")
     for i in IDS:
-        cluster.restart(i, "--zone", ZONES[i])
+        cluster[i].restart("--zone", ZONES[i])
         assert "OLD PROGRAM" not in op.run("members")
     until("the autopilot is blocked", lambda: op.show("autopilot")["state"] == "blocked")
     until("the leader knows all levels", lambda: all(
@@ -61,19 +53,16 @@ def enable_zones(cluster: Cluster, op: Operator) -> None:
     op.run("plan priority 1 1", "any one of these zones may fail: east, west, north")
     assert "east" not in op.run("plan zone all 1,2,3 priority 1 1", "MUST NOT fail: all")
     op.run("advise survive 1 zones", "of any 1 zone")
-    status, answer = ask(cluster.ports[op.follower()], "/v1/autopilot")
+    status, answer = cluster[op.follower()].ask("/v1/autopilot")
     assert (status, answer["error"]) == (503, "not_leader"), answer
 
 
 def edit_a_spare(cluster: Cluster, op: Operator) -> None:
     assert op.show("autopilot pause")["outcome"] == "applied"
     op.run("autopilot", "autopilot: paused")
-    cluster.ports[4] = cluster.redis_ports[4] = free_port()
-    cluster.peers[4] = cluster.advertised[4] = free_port()
-    cluster.start(4, "--join")
-    until("node 4 listens", lambda: ask(cluster.ports[4], "/v1/status")[0])
+    cluster.add(4).start("--join").await_open()
     voters = {i: (ZONES[i], "voter") for i in IDS}
-    for command, place in ((f"add 4 127.0.0.1:{cluster.peers[4]} spare", (None, "spare")),
+    for command, place in ((f"add 4 {cluster[4].peer} spare", (None, "spare")),
                            ("zone 4 south", ("south", "spare")),
                            ("promote 4", ("south", "voter")),
                            ("demote 4", ("south", "learner")),
@@ -88,10 +77,8 @@ def edit_a_spare(cluster: Cluster, op: Operator) -> None:
 
 def readmit_only_after_resuming(cluster: Cluster, op: Operator) -> None:
     lost = op.follower()
-    cluster.processes[lost].kill()
-    cluster.processes[lost].wait()
-    shutil.rmtree(cluster.folder / str(lost))
-    cluster.start(lost, "--join", "--zone", ZONES[lost])
+    cluster[lost].wipe()
+    cluster[lost].start("--join", "--zone", ZONES[lost])
     until("the readmission is planned", lambda: "would readmit" in op.show("autopilot")["text"])
     op.run("autopilot", "new disk", "may fail now: NONE")
     assert "autopilot readmits" not in op.run("members", f"replace {lost}")
@@ -100,15 +87,14 @@ def readmit_only_after_resuming(cluster: Cluster, op: Operator) -> None:
     until("all is well", lambda: op.show("autopilot")["failures_survived"] == 1)
     assert op.places()[lost] == (ZONES[lost], "voter")
     dead = op.follower()
-    cluster.processes[dead].kill()
+    cluster[dead].kill()
     until("the replacement is planned", lambda: op.show("autopilot")["next"] == "replace")
     op.run("autopilot", "autopilot: waiting", f"it will give the place of node {dead}")
     op.run("members", "the autopilot replaces it")
 
 
 def main() -> None:
-    with (tempfile.TemporaryDirectory() as folder,
-          cluster_of(STOCK, pathlib.Path(folder) / "cluster") as cluster):
+    with Cluster(STOCK, quoratectl=QUORATECTL) as cluster:
         cluster.bootstrap()
         for step in (enable_zones, edit_a_spare, readmit_only_after_resuming):
             step(cluster, Operator(cluster))

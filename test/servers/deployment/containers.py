@@ -13,6 +13,7 @@ import shutil
 import subprocess
 from collections.abc import Sequence
 
+from cluster import Process, ask
 from definitions import Definition, Object
 
 START = """root=$1 volume=$2 path=$3 name=$4 mode=$5 user=$6 && shift 6 &&
@@ -62,7 +63,7 @@ class Engine:
         new.replace(self.root / "etc/hosts")
 
 
-class Container:
+class Container(Process):
     """One start of a container, at an address that none has had. Its names are not updated."""
 
     def __init__(self, engine: Engine, definition: Definition, flags: Sequence[str]) -> None:
@@ -79,15 +80,13 @@ class Container:
             (self.volume / "lost+found").mkdir(0o700, parents=True)
             os.chown(self.volume, *definition.volume_owner[:2])
             self.volume.chmod(definition.volume_owner[2])
-        self.log = engine.folder / f"{definition.hostname}.log"
+        super().__init__(engine.folder / f"{definition.hostname}.log")
         with self.log.open("a") as log:
             print(f"-- starts at {self.address}", file=log, flush=True)
-            self.process = subprocess.Popen(
-                [*self.in_network(), "unshare", "--mount", "--uts", "sh", "-c", START, "sh",
-                 engine.root, self.volume, definition.volume_path, definition.hostname,
-                 "ro" if definition.is_read_only else "rw", definition.user, *definition.command,
-                 *flags], stdin=subprocess.DEVNULL, stdout=log, stderr=log,
-                env=definition.environment)
+        self.launch([*self.in_network(), "unshare", "--mount", "--uts", "sh", "-c", START, "sh",
+                     engine.root, self.volume, definition.volume_path, definition.hostname,
+                     "ro" if definition.is_read_only else "rw", definition.user,
+                     *definition.command, *flags], env=definition.environment)
 
     def in_network(self) -> list[str]:
         return ["nsenter", f"--net=/run/netns/{self.link}"]
@@ -102,17 +101,15 @@ class Container:
             text=True, check=False)
 
     def passes(self, probe: Object) -> bool:
-        assert self.process.poll() is None, f"{self.definition.hostname} has exited"
+        self.check_running()
         with contextlib.suppress(OSError, http.client.HTTPException, subprocess.TimeoutExpired):
             if "exec" in probe:
                 return self.execute(probe["exec"], probe["timeoutSeconds"]).returncode == 0
-            with contextlib.closing(http.client.HTTPConnection(
-                    self.address, probe["httpGet"]["port"], probe["timeoutSeconds"])) as connection:
-                connection.request("GET", probe["httpGet"]["path"])
-                return 200 <= connection.getresponse().status < 400
+            at, path = f"{self.address}:{probe['httpGet']['port']}", probe["httpGet"]["path"]
+            return 200 <= ask(at, path, seconds=probe["timeoutSeconds"])[0] < 400
         return False
 
-    def await_exit(self) -> None:
+    def await_stop(self) -> None:
         """After SIGTERM, the server must exit by itself within its grace period."""
         assert self.process.wait(self.definition.grace_seconds) == 0
         self.unplug()
@@ -120,5 +117,4 @@ class Container:
     def unplug(self) -> None:
         """As a host that loses power: no connection is closed, and its address stays silent."""
         run("ip", "link", "delete", self.link)
-        self.process.kill()
-        self.process.wait()
+        self.kill()

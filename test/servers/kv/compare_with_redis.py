@@ -9,15 +9,16 @@ Then it prints the fewest commands that show the difference, and ends with 1. If
 become lines of test/data/redis_commands.txt. If kv is right, doc/kv_commands.md says what differs,
 and the lists below leave it out.
 """
-import contextlib
 import itertools
 import os
 import random
 import socket
 import subprocess
 import sys
-import tempfile
 import time
+
+from cluster import (KV, PATIENCE, Server, endpoint, is_listening, reserve_port, skip_all, spawn,
+                     temporary_folder, until)
 
 REDIS = "/usr/bin/redis-check-rdb"  # Debian's redis-tools have the server under this name
 # Long times to live, so that no key ends between two answers. As a date, the first is in the past.
@@ -124,7 +125,7 @@ def random_steps(chance):
 
 class Client:
     def __init__(self, port, version):
-        self.socket = socket.create_connection(("127.0.0.1", port), timeout=10)
+        self.socket = socket.create_connection(("127.0.0.1", port), PATIENCE)
         self.replies = self.socket.makefile("rb")
         self.ask([["HELLO", version]])
 
@@ -210,36 +211,16 @@ def compare(ports, seconds, first_seed):
             return True
 
 
-def wait_for(port):
-    for _ in range(300):
-        with contextlib.suppress(ConnectionRefusedError):
-            return socket.create_connection(("127.0.0.1", port)).close()
-        time.sleep(0.1)
-
-
 def main(kv, seconds="60", seed="1"):
-    sockets = [socket.create_server(("127.0.0.1", 0)) for _ in range(3)]
-    redis_port, kv_port, peer_port = (s.getsockname()[1] for s in sockets)
-    for s in sockets:
-        s.close()
-    with tempfile.TemporaryDirectory() as place:
-        redis = f"{place}/redis-server"
-        os.symlink(REDIS, redis)
-        peer = f"127.0.0.1:{peer_port}"
-        commands = [[redis, "--port", str(redis_port), "--bind", "127.0.0.1", "--save", ""],
-                    [os.path.abspath(kv), "--id", "1", "--dir", f"{place}/kv",
-                     "--client", f"127.0.0.1:{kv_port}", "--peer", peer, "--bootstrap", f"1={peer}",
-                     "--nobody-else"]]
-        servers = [subprocess.Popen(command, cwd=place, stdout=subprocess.DEVNULL,
-                                    stderr=subprocess.STDOUT) for command in commands]
-        try:
-            wait_for(redis_port)
-            wait_for(kv_port)
-            return 0 if compare((redis_port, kv_port), float(seconds), int(seed)) else 1
-        finally:
-            for server in servers:
-                server.terminate()
-                server.wait()
+    if not os.path.exists(REDIS):
+        skip_all("there is no Redis server")
+    folder, port = temporary_folder(), reserve_port()
+    spawn("redis-server", "--port", port, "--bind", "127.0.0.1", "--save", "", executable=REDIS,
+          cwd=folder, stdout=subprocess.DEVNULL)
+    until("Redis listens", lambda: is_listening(f"127.0.0.1:{port}"))
+    with Server(kv, program=KV) as server:
+        ports = port, endpoint(server.start_alone().redis_at)[1]
+        return 0 if compare(ports, float(seconds), int(seed)) else 1
 
 
 if __name__ == "__main__":

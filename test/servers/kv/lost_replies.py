@@ -4,15 +4,12 @@
 """What session.py reports when the reply to a write is lost and the next try is refused.
 
   lost_replies.py PORT      of a running kv; sessions.cpp starts both"""
-import pathlib
 import sys
 import unittest
 from collections.abc import Callable
 
 import redis
-
-sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "example/python_session"))
-import session  # noqa: E402
+import session
 
 PORT = int(sys.argv.pop())
 Step = Callable[..., object]

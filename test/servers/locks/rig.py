@@ -5,25 +5,19 @@ import contextlib
 import email.utils
 import itertools
 import os
-import pathlib
 import random
 import re
-import signal
 import struct
 import subprocess
 import sys
-import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-EXAMPLE = ROOT / "example/locks"
-sys.path += [str(ROOT / "test/servers/serve"), str(EXAMPLE)]
-import cluster  # noqa: E402
-from cluster import IDS, PATIENCE, until  # noqa: E402
-from lock import Service, Value, now  # noqa: E402
+from cluster import IDS, PATIENCE, ROOT, Cluster, Load, Process, paused, until
+from lock import Service, Value, now
 
+EXAMPLE = ROOT / "example/locks"
 KINDS = "C++", "Python", "command"
 HOUR = 3600
 
@@ -63,12 +57,13 @@ def violations(holds: Iterable[Hold]) -> Iterator[str]:
             yield f"the token did not rise: {first} and {second}"
 
 
-class Client:
+class Contender(Process):
     """A process that wants a lock. The name is the value that it publishes."""
 
     def __init__(self, rig: "Rig", kind: str, lock: str, lease: float, stubborn: bool) -> None:
         self.kind, self.lock, self.name = kind, lock, f"{kind} {len(rig.clients)}"
-        self.log = rig.folder / f"client{len(rig.clients)}.log"
+        super().__init__(rig.folder / f"client{len(rig.clients)}.log",
+                         rig.environment(random.choice(IDS)))
         servers = ",".join(random.sample(rig.addresses, len(IDS)))
         election = [servers, lock, self.name, str(int(lease * 1000))]
         command = {
@@ -77,9 +72,7 @@ class Client:
             "command": [sys.executable, "-BS", EXAMPLE / "with_lock.py", f"--lease={lease}",
                         f"--value={self.name}", servers, lock, sys.executable, "-BS",
                         ROOT / "test/servers/locks/worker.py", *["--stubborn"] * stubborn]}[kind]
-        with self.log.open("ab") as log:
-            self.process = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log,
-                                            stderr=log, env=rig.environment(random.choice(IDS)))
+        self.launch(command)
 
     def holds(self) -> list[Hold]:
         return holds_in(self.log.read_text(), self.name)
@@ -96,19 +89,20 @@ class Client:
                            lambda: re.search(r"(?m)^(\S+) lost the", self.log.read_text()))[1])
 
 
-class Rig(cluster.Cluster):
+class Rig(Cluster):
     """Three servers. Their wall clocks are an hour apart, and each client has one of them."""
 
-    def __init__(self, programs: Programs, folder: pathlib.Path) -> None:
-        super().__init__(programs.locks, folder)
+    def __init__(self, programs: Programs) -> None:
+        super().__init__(programs.locks)
         self.programs = programs
-        self.addresses = [f"127.0.0.1:{port}" for port in self.ports.values()]
+        self.addresses = [server.at for server in self]
         self.service = Service(self.addresses, PATIENCE)
-        self.clients: list[Client] = []
+        self.clients: list[Contender] = []
         self.ahead = {i: (i - 2) * HOUR for i in IDS}
-        (folder / "preloaded.so").symlink_to(programs.preloaded)  # a path without blanks
+        (self.folder / "preloaded.so").symlink_to(programs.preloaded)  # a path without blanks
         for i in IDS:
-            (folder / f"clock{i}").write_bytes(bytes(8))
+            (self.folder / f"clock{i}").write_bytes(bytes(8))
+            self[i].environment = self.environment(i)
         self.jump()
 
     def environment(self, clock: int) -> dict[str, str]:
@@ -125,42 +119,25 @@ class Rig(cluster.Cluster):
     def check_clocks(self) -> None:
         """The servers' Date headers and a Python process show the wrong times."""
         for i in IDS:
-            with contextlib.closing(cluster.Client(self.ports[i]).send("/ready").connection) as to:
-                date = email.utils.parsedate_to_datetime(to.getresponse().headers["Date"])
+            (link := self[i].send("/ready")).finish()
+            date = email.utils.parsedate_to_datetime(link.response.headers["Date"])
             python = subprocess.check_output(
                 [sys.executable, "-Sc", "import time; print(time.time())"], env=self.environment(i))
             for shown in date.timestamp(), float(python):
-                assert abs(shown - time.time() - self.ahead[i]) < PATIENCE, (shown, self.ahead[i])
-
-    def start(self, i: int, *flags: str) -> None:
-        with self.log(i).open("ab") as log:
-            self.processes[i] = subprocess.Popen(
-                [self.program, "--id", str(i), "--dir", self.folder / str(i), "--peer",
-                 f"127.0.0.1:{self.peers[i]}", "--client", self.addresses[i - 1], *flags],
-                stdout=log, stderr=log, env=self.environment(i))
-
-    def leader(self) -> int:
-        def find() -> int | None:
-            assert all(each.poll() is None for each in self.processes.values()), "a server ended"
-            _, leads, i = max((status.get("term", 0), status.get("role") == "leader", i)
-                                 for i in IDS for status in [self.status(i)])
-            return i if leads else None
-        return until("there is a leader", find)
+                assert abs(shown - time.time() - self.ahead[i]) < 60, (shown, self.ahead[i])
 
     def kill_leader(self) -> None:
-        i = self.leader()
-        self.processes[i].kill()
-        self.processes[i].wait()
-        self.start(i)
+        leader = self.leader()
+        leader.kill()
+        leader.start()
 
     def pause_leader(self, seconds: float) -> None:
-        process = self.processes[self.leader()]
-        process.send_signal(signal.SIGSTOP)
-        time.sleep(seconds)
-        process.send_signal(signal.SIGCONT)
+        with paused(self.leader()):
+            time.sleep(seconds)
 
-    def client(self, kind: str, lock: str, lease: float, stubborn: bool = False) -> Client:
-        self.clients.append(Client(self, kind, lock, lease, stubborn))
+    def client(self, kind: str, lock: str, lease: float, stubborn: bool = False) -> Contender:
+        self.clients.append(Contender(self, kind, lock, lease, stubborn))
+        self.callback(self.clients[-1].kill)
         return self.clients[-1]
 
     def call(self, route: str, **body: object) -> Value:
@@ -186,44 +163,25 @@ class Rig(cluster.Cluster):
 
 
 @contextlib.contextmanager
-def rig_of(programs: Programs, folder: pathlib.Path) -> Iterator[Rig]:
+def rig_of(programs: Programs) -> Iterator[Rig]:
     """At the end, the oracle checks all that the clients have logged."""
-    rig = Rig(programs, folder)
-    try:
-        rig.bootstrap()
-        yield rig
-        rig.check_logs()
-    except BaseException:
-        for log in [*map(rig.log, rig.processes), *(each.log for each in rig.clients[-8:])]:
-            print(f"---- {folder.name}/{log.name}\n{log.read_text()[-1500:]}")
-        raise
-    finally:
-        rig.service.close()
-        for process in [*(each.process for each in rig.clients), *rig.processes.values()]:
-            process.kill()
-            process.wait()
-
-
-@contextlib.contextmanager
-def repeating(step: Callable[[], None], period: float) -> Iterator[None]:
-    """Starts a step in each period, on another thread, and passes on its exception."""
-    ended, failures = threading.Event(), []
-
-    def repeat() -> None:
+    with Rig(programs) as rig, contextlib.closing(rig.service):
         try:
-            due = now() + period
-            while not ended.wait(due - now()):
-                due = max(due, now() - period / 2) + period
-                step()
-        except Exception as failure:
-            failures.append(failure)
+            yield rig.bootstrap()
+            rig.check_logs()
+        except BaseException:
+            for client in rig.clients[-8:]:
+                print(f"---- {client.log.name}\n{client.output()[-1500:]}")
+            raise
 
-    thread = threading.Thread(target=repeat)
-    thread.start()
-    try:
-        yield
-    finally:
-        ended.set()
-        thread.join()
-        if failures:
-            raise failures[0]
+
+def repeating(step: Callable[[], None], period: float) -> Load:
+    """Starts a step in each period, however long the previous step took."""
+    due = now()
+
+    def step_on_time() -> None:
+        nonlocal due
+        due = max(due + period, now() - period / 2)
+        time.sleep(max(0, due - now()))
+        step()
+    return Load([step_on_time], 0)

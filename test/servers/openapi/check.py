@@ -13,11 +13,9 @@ import pathlib
 import random
 import re
 import sys
-import tempfile
 from typing import Any
 
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "stock"))
-from servers import Server, write_access_file  # noqa: E402
+from cluster import SERVE, Program, Server, write_access_file
 
 Untyped = Any  # JSON, and the objects of schemathesis, which is imported only when it is needed
 CHECKS = ("status_code_conformance,content_type_conformance,response_schema_conformance,"
@@ -57,7 +55,7 @@ class Run:
         if culprit != "header" and {"Quorate-Session", "Quorate-Number"} & set(case.headers or ()):
             is_real = bool(broken) or self.chance.random() < 0.8
             case.headers["Quorate-Session"] = (
-                self.server.ask("sessions")[1]["result"]["session"] if is_real else "1" * 32 + "-1")
+                self.server.result("/v1/sessions")["session"] if is_real else "1" * 32 + "-1")
             if "Quorate-Number" not in case.headers or broken or self.chance.random() < 0.8:
                 case.headers["Quorate-Number"] = "1"
 
@@ -91,7 +89,7 @@ def compare(run: Run, folder: pathlib.Path, count: int, seed: int) -> bool:
     import openapi_spec_validator  # type: ignore[import-not-found]
     from schemathesis.cli import schemathesis  # type: ignore[import-not-found]
     server = run.server
-    description = server.ask("openapi.json", method="GET")[1]
+    description = server.get("/v1/openapi.json")
     openapi_spec_validator.validate(description, cls=openapi_spec_validator.OpenAPIV31SpecValidator)
     # A random limit would starve the other requests of sessions, and no value of Prefer is sure to
     # be refused. test/servers/stock/run covers both.
@@ -114,8 +112,9 @@ def compare(run: Run, folder: pathlib.Path, count: int, seed: int) -> bool:
             code = end.code
     for path in description["paths"]:
         print(f"{path}: {dict(sorted(run.seen[path].items()))}")
-    return (not code and all(run.seen[path][200] for path in description["paths"]) and
-            server.status()["ready"] and server.stop() == 0)
+    is_ready = server.status()["ready"]
+    server.stop()
+    return not code and all(run.seen[path][200] for path in description["paths"]) and is_ready
 
 
 def main() -> int:
@@ -129,17 +128,15 @@ def main() -> int:
     register(runs)
     failed = []
     for machine in "rich", "plain":
-        with tempfile.TemporaryDirectory() as name:
-            folder, flags, token = pathlib.Path(name), [], ""
+        with Server(given.program, program=Program(f"{machine} {SERVE.flags}")) as server:
+            folder = server.dir.parent
             if machine == "rich":
-                flags = ["--access", str(folder / "access")]
-                token = write_access_file(folder / "access", {"tester": "write"})["tester"]
-            server = Server([given.program, machine], folder, flags=flags, token=token)
-            with contextlib.closing(server):
-                runs.append(Run(server, given.seed))
-                if not compare(runs[-1], folder, given.count, given.seed):
-                    failed.append(machine)
-                    print(server.log.read_text()[-2000:])
+                server.flags = ["--access", folder / "access"]
+                server.token = write_access_file(folder / "access", {"tester": "write"})["tester"]
+            runs.append(Run(server.start_alone(), given.seed))
+            if not compare(runs[-1], folder, given.count, given.seed):
+                failed.append(machine)
+                print(server.output()[-2000:])
     print(f"schemathesis: {'failed for ' + ', '.join(failed) if failed else 'all answers fit'}")
     return 1 if failed else 0
 

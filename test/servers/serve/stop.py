@@ -4,178 +4,134 @@
 """test/servers/serve/stop.py PROGRAM QUORATECTL: the planned stop of stock, kv or shard_server.
 
 (rule: stop-drains-first) (rule: transfer-drains-writes)"""
-import contextlib
 import functools
-import pathlib
+import os
 import signal
-import socket
-import subprocess
 import sys
-import tempfile
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 
-sys.dont_write_bytecode = True
-from cluster import (  # noqa: E402
-    ADD, IDS, LEFT, PATIENCE, Client, Cluster, Load, Stream, ask, cluster_of, until)
+from cluster import ADD, IDS, LEFT, Client, Cluster, Load, Redis, Stream, paused, until
 
 GROUPS = range(1, 5)
-FOREVER = str(10_000 * PATIENCE)
-
-
-class Redis:
-    def __init__(self, port: int) -> None:
-        with socket.create_connection(("127.0.0.1", port), PATIENCE) as connection:
-            self.file = connection.makefile("rwb")
-
-    def send(self, line: str) -> "Redis":
-        self.file.write(line.encode() + b"\r\n")
-        self.file.flush()
-        return self
-
-    def receive(self) -> str:
-        return self.file.readline().decode()
-
-    def write(self) -> str:
-        reply = self.send("INCR n").receive()
-        return "applied" if reply[:1] == ":" else "rejected" if "TRYAGAIN" in reply else reply
+FOREVER = 600_000  # ms
+KIND = os.path.basename(sys.argv[1])
 
 
 def writer(c: Cluster, i: int, group: int = 1) -> Callable[[], str]:
     """Its connection stays open."""
-    if c.kind == "kv":
-        return Redis(c.redis_ports[i]).write
+    if KIND == "kv":
+        return Redis(c[i].redis_at).write
     put = (f"/v1/groups/{group}/commands/put", {"key": "k", "value": "v"})
-    return functools.partial(Client(c.ports[i]).write, *(ADD if c.kind == "stock" else put))
-
-
-@contextlib.contextmanager
-def paused(c: Cluster, ids: list[int]) -> Iterator[None]:
-    for i in ids:
-        c.processes[i].send_signal(signal.SIGSTOP)
-    yield
-    for i in ids:
-        c.processes[i].send_signal(signal.SIGCONT)
+    return functools.partial(Client(c[i].at).write, *(ADD if KIND == "stock" else put))
 
 
 def others(i: int) -> list[int]:
     return [other for other in IDS if other != i]
 
 
-def leader_of(c: Cluster) -> int:
-    return int(until("a leader", lambda: c.status(1).get("leader")))
-
-
 def restart_under_writes(c: Cluster, i: int) -> None:
     """The other servers forward writes. HTTP clients also connect to the stopping one."""
     steps = [writer(c, other, group) for other in others(i) for group in GROUPS]
-    if c.kind != "kv":
+    if KIND != "kv":
         steps += [lambda: writer(c, i)()] * 4
     load = Load(steps, 0)
     load.progress("applied", 30)
-    c.processes[i].terminate()
-    c.await_exit(i)
+    c[i].stop()
     load.progress("applied", 30)
     load.end("applied", "rejected")
-    c.start(i)
-    c.await_ready(i)
+    c[i].start().await_ready()
 
 
-def leader_with_a_pending_write(c: Cluster, *flags: str) -> tuple[int, Client | Redis]:
+def leader_with_a_pending_write(c: Cluster, *flags: object) -> tuple[int, Client | Redis]:
     """Pauses the followers. Returns the leader, and the client of a write that cannot commit."""
-    i = leader_of(c)
-    c.restart(i, *flags)
-    subprocess.run([sys.argv[2], "--at", f"127.0.0.1:{c.ports[i]}", "transfer", str(i)], check=True,
-                   stdout=subprocess.DEVNULL, timeout=PATIENCE)
+    i = c.leader().id
+    c[i].restart(*flags)
+    c.ctl("transfer", i, at=[i])
     assert writer(c, i)() == "applied"
     for other in others(i):
-        c.processes[other].send_signal(signal.SIGSTOP)
-    client = (Redis(c.redis_ports[i]).send("INCR n") if c.kind == "kv" else
-              Client(c.ports[i]).send(*ADD))
-    until("the write is accepted", lambda: c.status(i)["pending_writes"])
+        c[other].pause()
+    client = (Redis(c[i].redis_at).send("INCR n") if KIND == "kv" else
+              Client(c[i].at).send(*ADD))
+    until("the write is accepted", lambda: c[i].status()["pending_writes"])
     return i, client
 
 
 def accepted_requests_complete(c: Cluster) -> None:
     i, client = leader_with_a_pending_write(c, "--stop-timeout", FOREVER)
-    stream = Stream(c.ports[i]) if c.kind == "stock" else None
-    c.processes[i].terminate()
-    until("requests are rejected", lambda: ask(c.ports[i], "/v1/members/add", {})[0] == 503)
+    stream = Stream(c[i].at) if KIND == "stock" else None
+    c[i].process.terminate()
+    until("requests are rejected", lambda: c[i].ask("/v1/members/add", {})[0] == 503)
     assert writer(c, i)() == "rejected"
     if stream:
         assert b"shutting down" in stream.write() and not stream.is_ready()
     for other in others(i):
-        c.processes[other].send_signal(signal.SIGCONT)
+        c[other].resume()
     answer = client.receive()
     assert answer[0] in (200, ":"), answer
-    c.await_exit(i)
-    c.start(i)
-    c.await_ready(i)
+    c[i].await_exit()
+    c[i].start().await_ready()
 
 
 def the_wait_is_bounded(c: Cluster) -> None:
     i, client = leader_with_a_pending_write(c, "--stop-timeout", "50")
-    c.processes[i].terminate()
-    until("the timeout is logged", lambda: "stop timeout of 50 ms" in c.log(i).read_text())
+    c[i].process.terminate()
+    c[i].await_log("stop timeout of 50 ms")
     for other in others(i):
-        c.processes[other].send_signal(signal.SIGCONT)
+        c[other].resume()
     client.receive()
-    c.await_exit(i)
+    c[i].await_exit()
 
 
 def the_delay_serves_requests(c: Cluster) -> None:
-    c.restart(1, "--stop-delay", FOREVER)
-    watch = Client(c.ports[1])
-    if c.kind == "stock":
+    c[1].restart("--stop-delay", FOREVER)
+    watch = Client(c[1].at)
+    if KIND == "stock":
         quiet = {"article": "screw"}
-        watch.send(f"{LEFT[0]}?unlike={ask(c.ports[1], LEFT[0], quiet)[1]['tag']}", quiet)
-    c.processes[1].terminate()
-    until("/ready fails", lambda: ask(c.ports[1], "/ready")[0] == 503)
-    assert "shutting down" in c.status(1)["why_not_ready"]
+        watch.send(f"{LEFT[0]}?unlike={c[1].ask(LEFT[0], quiet)[1]['tag']}", quiet)
+    c[1].process.terminate()
+    until("/ready fails", lambda: c[1].ask("/ready")[0] == 503)
+    assert "shutting down" in c[1].status()["why_not_ready"]
     assert writer(c, 1)() == "applied"
-    if c.kind == "shard_server":
-        status, answer = ask(c.ports[1], "/v1/groups/1/drop", {"plan": True, "force": True})
+    if KIND == "shard_server":
+        status, answer = c[1].ask("/v1/groups/1/drop", {"plan": True, "force": True})
         assert status == 200, answer
-    c.processes[1].send_signal(signal.SIGINT)
-    c.await_exit(1)
-    assert "second signal" in c.log(1).read_text()
-    assert c.kind != "stock" or watch.receive()[1]["error"] == "not_running"
-    c.start(1)
-    c.await_ready(1)
+    c[1].process.send_signal(signal.SIGINT)
+    c[1].await_exit()
+    assert "second signal" in c[1].log.read_text()
+    assert KIND != "stock" or watch.receive()[1]["error"] == "not_running"
+    c[1].start().await_ready()
 
 
 def a_ready_host_has_caught_up(c: Cluster) -> None:
-    c.processes[3].terminate()
-    c.await_exit(3)
+    c[3].stop()
     for group in GROUPS:
         for key in "abc":
             put = {"key": key, "value": "x" * 50_000}
-            assert ask(c.ports[1], f"/v1/groups/{group}/commands/put", put)[0] == 200
-    before = ask(c.ports[1], "/v1/groups")[1]["groups"]
-    with paused(c, others(3)):
-        c.start(3)
-        until("the host runs", lambda: c.status(3).get("state") == "running")
-        assert "catching up" in ask(c.ports[3], "/ready")[1]
-    c.await_ready(3)
-    for old, new in zip(before, ask(c.ports[3], "/v1/groups")[1]["groups"], strict=True):
+            assert c[1].ask(f"/v1/groups/{group}/commands/put", put)[0] == 200
+    before = c[1].ask("/v1/groups")[1]["groups"]
+    with paused(c[1], c[2]):
+        c[3].start()
+        until("the host runs", lambda: c[3].status().get("state") == "running")
+        assert "catching up" in c[3].ask("/ready")[1]
+    c[3].await_ready()
+    for old, new in zip(before, c[3].ask("/v1/groups")[1]["groups"], strict=True):
         assert old["commit"] <= new["applied"], (old, new)
 
 
 def main() -> None:
-    with (tempfile.TemporaryDirectory() as folder,
-          cluster_of(sys.argv[1], pathlib.Path(folder, "servers")) as c):
-        if c.kind == "shard_server":
+    with Cluster(sys.argv[1], quoratectl=sys.argv[2]) as c:
+        if KIND == "shard_server":
             c.bootstrap()
-            at = ",".join(f"127.0.0.1:{port}" for port in c.ports.values())
-            subprocess.run([sys.argv[2], "--at", at, "create", f"1-{len(GROUPS)}"], check=True,
-                           timeout=PATIENCE)
+            c.ctl("create", f"1-{len(GROUPS)}")
             for i in IDS:
                 restart_under_writes(c, i)
             the_delay_serves_requests(c)
             a_ready_host_has_caught_up(c)
         else:
-            c.bootstrap("--election-timeout", "20000", "--heartbeat", "100")
+            c.add_flags("--election-timeout", "20000", "--heartbeat", "100")
+            c.bootstrap()
             for _ in range(3):
-                restart_under_writes(c, leader_of(c))
+                restart_under_writes(c, c.leader().id)
             the_delay_serves_requests(c)
             accepted_requests_complete(c)
             the_wait_is_bounded(c)

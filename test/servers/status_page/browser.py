@@ -6,12 +6,12 @@ import json
 import os
 import pathlib
 import select
-import signal
 import subprocess
 import time
 from typing import Any
 
-PATIENCE = 30  # seconds for any one answer
+from cluster import PATIENCE, Process, until
+
 # No name resolves and no proxy is used, so Chromium can reach only 127.0.0.1.
 FLAGS = ["--headless", "--remote-debugging-pipe", "--disable-gpu", "--disable-dev-shm-usage",
          "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1", "--no-proxy-server",
@@ -30,7 +30,7 @@ class BrowserError(Exception):
     """Chromium refused a command, for example because the page was reloading."""
 
 
-class Browser:
+class Browser(Process):
     def __init__(self, directory: pathlib.Path) -> None:
         """Starts Chromium. All its files, and its output, go to `directory`."""
         self.events: list[Json] = []
@@ -39,23 +39,17 @@ class Browser:
         self.session = ""
         # Chromium refuses to start as root with its sandbox.
         flags = [*FLAGS, *(["--no-sandbox"] if os.geteuid() == 0 else [])]
-        with (directory / "chromium.log").open("wb") as log:
-            self.process = subprocess.Popen(
-                ["sh", "-c", REDIRECT, "sh", "chromium", *flags,
-                 f"--user-data-dir={directory}/profile", "about:blank"],
-                stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=log, bufsize=0,
-                env={**os.environ, "HOME": str(directory), "TMPDIR": str(directory)},
-                start_new_session=True)
+        super().__init__(directory / "chromium.log",
+                         {"HOME": str(directory), "TMPDIR": str(directory)})
+        self.launch(["sh", "-c", REDIRECT, "sh", "chromium", *flags,
+                     f"--user-data-dir={directory}/profile", "about:blank"],
+                    stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0)
 
     def open_tab(self) -> None:
         tab = self.call("Target.createTarget", url="about:blank")["targetId"]
         self.session = self.call("Target.attachToTarget", targetId=tab, flatten=True)["sessionId"]
         for domain in ("Page", "Network", "Log"):
             self.call(f"{domain}.enable")
-
-    def close(self) -> None:
-        os.killpg(self.process.pid, signal.SIGKILL)
-        self.process.wait()
 
     def receive(self) -> Json:
         assert self.process.stdout
@@ -110,18 +104,17 @@ class Browser:
     def evaluate(self, expression: str) -> Json:
         """The object that the expression gives in a page that has loaded completely."""
         guarded = f"document.readyState === 'complete' ? ({expression}) : null"
-        deadline = time.monotonic() + PATIENCE
-        while time.monotonic() < deadline:
+
+        def attempt() -> list[Json]:
             try:
                 answer = self.call("Runtime.evaluate", expression=guarded, returnByValue=True)
             except BrowserError:
-                continue  # the page is reloading
+                return []  # the page is reloading
             if "exceptionDetails" in answer:
                 raise BrowserError(answer["result"]["description"])
             value: Json | None = answer["result"].get("value")
-            if value is not None:
-                return value
-        raise TimeoutError("the page does not finish loading")
+            return [] if value is None else [value]
+        return until("the page has loaded", attempt)[0]
 
     def screenshot(self, width: int, scheme: str) -> bytes:
         """The whole page as PNG."""

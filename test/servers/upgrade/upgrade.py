@@ -7,27 +7,20 @@ Each test replaces programs under load or under waiting clients, and then raises
 `stock` and `stock_client` may be those of an earlier release of quorate."""
 import argparse
 import contextlib
-import http.client
 import itertools
 import json
 import os
-import pathlib
 import random
 import re
 import select
 import signal
 import struct
 import subprocess
-import sys
-import tempfile
 from collections.abc import Callable, Iterator
 
-sys.dont_write_bytecode = True
-ROOT = pathlib.Path(__file__).resolve().parents[3]
-sys.path += [str(ROOT / "test/servers/serve"), str(ROOT / "test/servers/stock"), str(ROOT / "example/stock")]
-from client import Client  # noqa: E402
-from cluster import IDS, Cluster, Load, ask, cluster_of  # noqa: E402
-from servers import PATIENCE, Answer, Value, receive, until, write_access_file  # noqa: E402
+from client import Client
+from cluster import (IDS, PATIENCE, Cluster, Json, Load, Server, run, spawn, stock_load, until,
+                     write_access_file)
 
 given = argparse.Namespace()
 Step = Callable[[], str]
@@ -37,104 +30,51 @@ def expect(found: object, wanted: object) -> None:
     assert found == wanted, f"expected {wanted!r}, but found {found!r}"
 
 
-class Service:
+class Service(Cluster):
     """Three servers, which begin with the old program. Its users are ann (admin) and bob."""
 
-    def __init__(self, cluster: Cluster, new: str, stack: contextlib.ExitStack) -> None:
-        self.cluster, self.old, self.new, self.stack = cluster, cluster.program, new, stack
-        access = cluster.folder / "access"
-        self.tokens = write_access_file(access, {"ann": "admin", "bob": "write"})
-        self.environment = os.environ | {"QUORATE_TOKEN": self.tokens["ann"]}
-        cluster.kind = "stock"  # every program that calls quorate::serve has its flags
+    def __init__(self, old: str, new: str) -> None:
         # On a busy host, an unplanned election would end the watches that a test counts.
-        cluster.bootstrap("--access", str(access), "--election-timeout", "3000")
-
-    def at(self, *ids: int) -> str:
-        return ",".join(f"127.0.0.1:{self.cluster.ports[i]}" for i in ids or IDS)
-
-    def run(self, *command: str, code: int = 0) -> str:
-        done = subprocess.run(command, capture_output=True, text=True, check=False,
-                              timeout=2 * PATIENCE, env=self.environment)
-        assert done.returncode == code, done
-        return (done.stdout + done.stderr).strip()
-
-    def ctl(self, *words: str, code: int = 0) -> str:
-        return self.run(given.quoratectl, "--at", self.at(), *words, code=code)
+        super().__init__(old, "--election-timeout", "3000", quoratectl=given.quoratectl)
+        self.old, self.new = old, new
+        self.tokens = write_access_file(self.folder / "access", {"ann": "admin", "bob": "write"})
+        self.add_flags("--access", self.folder / "access")
+        os.environ["QUORATE_TOKEN"] = self.tokens["ann"]  # for the C++ programs
+        for server in self:
+            server.token = self.tokens["bob"]
 
     def spawn(self, *command: str) -> subprocess.Popen[bytes]:
-        process = self.stack.enter_context(
-            subprocess.Popen(command, stdout=subprocess.PIPE, bufsize=0, env=self.environment))
-        self.stack.callback(process.kill)
+        process = self.enter_context(spawn(*command, stdout=subprocess.PIPE, bufsize=0))
+        self.callback(process.kill)
         return process
 
     def client(self) -> Client:
         return Client(self.at().split(","), self.tokens["bob"], PATIENCE)
 
-    def send(self, i: int, route: str, body: object = None,
-             **fields: object) -> http.client.HTTPConnection:
-        """A request of bob. `Session="x"` is the header field Quorate-Session."""
-        headers = {f"Quorate-{name}": str(value) for name, value in fields.items()}
-        headers |= {"Authorization": f"Bearer {self.tokens['bob']}", "Prefer": "wait=600",
-                    "Content-Type": "application/json"}
-        connection = http.client.HTTPConnection(self.at(i), timeout=PATIENCE)
-        connection.request("GET" if body is None else "POST", route,
-                           None if body is None else json.dumps(body).encode(), headers)
-        return connection
-
-    def post(self, i: int, route: str, body: object, **fields: object) -> Answer:
-        """Repeats a request that was rejected for lack of a leader."""
-        def attempt() -> Answer | None:
-            answer = receive(self.send(i, f"/v1/{route}", body, **fields))
-            return None if answer[0] == 503 and answer[1]["error"] != "level_too_low" else answer
-        return until(f"{route} is accepted", attempt)
-
-    def result(self, i: int, route: str, body: object, **fields: object) -> Value:
-        status, answer = self.post(i, route, body, **fields)
-        assert status == 200, answer
-        return answer["result"]
-
-    def first_write(self, i: int) -> dict[str, Value]:
+    def first_write(self, i: int) -> dict[str, Json]:
         """The header fields of the first write of a new session."""
-        return {"Session": self.result(i, "sessions", {})["session"], "Number": 1}
-
-    def metric(self, i: int, start: str) -> int:
-        """The sum of the samples whose lines begin so."""
-        with contextlib.closing(self.send(i, "/metrics")) as connection:
-            text = connection.getresponse().read().decode()
-        samples = [line.split()[-1] for line in text.splitlines() if line.startswith(start)]
-        assert samples, text
-        return sum(map(int, samples))
+        return {"Session": self[i].result("/v1/sessions", {})["session"], "Number": 1}
 
     def switch(self, i: int, program: str, how: signal.Signals = signal.SIGTERM) -> None:
         """The next program loads a snapshot of the last one, and replays the rest of the log."""
-        self.run(given.quoratectl, "--at", self.at(i), "snapshot")
-        self.cluster.processes[i].send_signal(how)
-        expect(self.cluster.processes[i].wait(PATIENCE), 0 if how == signal.SIGTERM else -how)
-        self.cluster.program = program
-        self.cluster.start(i)
-        self.cluster.await_ready(i)
-
-    def lead(self, i: int) -> None:
-        def is_leader() -> bool:
-            if receive(self.send(i, "/v1/status"))[1]["role"] == "leader":
-                return True
-            self.ctl("transfer", str(i))
-            return False
-        until(f"server {i} leads", is_leader)
+        self.ctl("snapshot", at=[i])
+        self[i].stop(how)
+        self[i].binary = program
+        self[i].start().await_ready()
 
     def upgrade(self) -> None:
         """On return, every server has the upgrade in its log."""
         assert "enabled" in self.ctl("upgrade")
 
         def has_it(i: int) -> bool:
-            status = receive(self.send(i, "/v1/status"))[1]
+            status = self[i].status()
             return bool(status["level_in_use"] == status["level_supported"])
         until("all servers have the new level", lambda: all(map(has_it, IDS)))
 
     def compare_states(self) -> None:
         """Needs a cluster without load. The format is that of doc/formats/snapshot.md."""
         def newest(i: int) -> tuple[int, bytes]:
-            files = (self.cluster.folder / str(i)).glob("snapshots/*.snp")
+            files = self[i].dir.glob("snapshots/*.snp")
             index, file = max((int(file.name.split("-")[1]), file) for file in files)
             data = file.read_bytes()
             return index, data[20 + struct.unpack_from("<I", data, 12)[0]:]
@@ -148,30 +88,19 @@ class Service:
     def refuse_old_program(self, i: int) -> None:
         """First the upgrade is only in the log, and then also in a snapshot."""
         for _ in range(2):
-            self.cluster.processes[i].terminate()
-            self.cluster.await_exit(i)
-            logged = len(self.cluster.log(i).read_text())
-            self.cluster.program = self.old
-            self.cluster.start(i)
-            expect(self.cluster.processes[i].wait(PATIENCE), 1)
-            expect_refusal(self.cluster.log(i).read_text()[logged:])
-            self.cluster.program = self.new
-            self.cluster.start(i)
-            self.cluster.await_ready(i)
-            self.run(given.quoratectl, "--at", self.at(i), "snapshot")
+            self[i].stop()
+            self[i].binary = self.old
+            self[i].start().await_exit(1)
+            expect_refusal(self[i].output())
+            self[i].binary = self.new
+            self[i].start().await_ready()
+            self.ctl("snapshot", at=[i])
 
 
 def expect_refusal(log: str) -> None:
     """The last line names the remedy, in the words of any release of quorate."""
     last = log.splitlines()[-1]
     assert re.search("a newer (program|one)|restore it with the program that wrote it", last), log
-
-
-@contextlib.contextmanager
-def service(old: str, new: str) -> Iterator[Service]:
-    with contextlib.ExitStack() as stack:
-        folder = pathlib.Path(stack.enter_context(tempfile.TemporaryDirectory()))
-        yield Service(stack.enter_context(cluster_of(old, folder / "cluster")), new, stack)
 
 
 def next_line(process: subprocess.Popen[bytes]) -> str:
@@ -185,7 +114,7 @@ def roll(s: Service, load: Load, programs: list[str]) -> None:
     for i, program in zip(random.sample(IDS, len(IDS)), programs, strict=True):
         s.switch(i, program, random.choice([signal.SIGTERM, signal.SIGKILL]))
         load.progress("applied", 4)
-        s.lead(i)
+        s.lead(s[i])
         load.progress("applied", 4)
 
 
@@ -236,20 +165,14 @@ def stock_under_load(s: Service) -> None:
 
     @contextlib.contextmanager
     def writing() -> Iterator[Load]:
-        old_client = s.spawn(given.stock_client, s.at(), "load", "0", "2")
-        assert next_line(old_client).startswith("writing")
-        with http_load(s, write) as load:
+        with stock_load(given.stock_client, s.at(), 2), http_load(s, write) as load:
             yield load
-        old_client.terminate()
-        summary = next_line(old_client)
-        assert summary.endswith("unknown 0, doubled 0, lost 0"), summary
-        expect(old_client.wait(PATIENCE), 0)
 
     backups: dict[str, list[str]] = {}
 
     def back_up(name: str) -> None:
         backups[name] = list(articles)
-        s.ctl("backup", str(s.cluster.folder / name))
+        s.ctl("backup", str(s.folder / name))
 
     write(s.client())
     back_up("old")
@@ -262,20 +185,16 @@ def stock_under_load(s: Service) -> None:
 
 
 def restore(s: Service, backup: str, program: str, articles: list[str]) -> None:
-    folder = s.cluster.folder / f"{backup} in {'new' if program == s.new else 'old'}"
-    with cluster_of(program, folder) as alone:
-        alone.kind = "stock"
-        alone.start(1, "--restore", str(s.cluster.folder / backup))
+    with Server(program) as alone:
         is_refused = backup == "after" and program == s.old
-        expect(alone.processes[1].wait(PATIENCE), 1 if is_refused else 0)
+        alone.start("--restore", s.folder / backup).await_exit(1 if is_refused else 0)
         if is_refused:
-            expect_refusal(alone.log(1).read_text())
+            expect_refusal(alone.output())
             return
-        alone.start(1)
-        alone.await_ready(1)
+        alone.start().await_ready()
 
-        def post(route: str, **body: Value) -> Value:
-            answer = ask(alone.ports[1], f"/v1/{route}", body)[1]
+        def post(route: str, **body: Json) -> Json:
+            answer = alone.ask(f"/v1/{route}", body)[1]
             return answer.get("result", answer.get("error"))
         expect({post("queries/left", article=article) for article in articles}, {3})
         if program == s.new:
@@ -289,36 +208,36 @@ def restore(s: Service, backup: str, program: str, articles: list[str]) -> None:
 def stock_clients(s: Service) -> None:
     """What old and new clients see of an upgrade that no other write accompanies."""
     def new_client(i: int, *words: str, code: int = 0) -> str:
-        return s.run(given.upgrade_client, s.at(i), *words, code=code)
+        return run(given.upgrade_client, s.at(i), *words, code=code).strip()
 
-    def take(article: str, count: int = 1, **more: Value) -> dict[str, Value]:
+    def take(article: str, count: int = 1, **more: Json) -> dict[str, Json]:
         return {"article": article, "count": count, **more}
 
-    def details(i: int, article: str) -> Value:
-        return s.result(i, "queries/details", {"article": article})
+    def details(i: int, article: str) -> Json:
+        return s[i].result("/v1/queries/details", {"article": article})
 
     for article in "nail", "screw", "bolt":
-        s.result(1, "commands/add", take(article, 9))
+        s[1].result("/v1/commands/add", take(article, 9))
     # If one of these writes ran again, it would find too few bolts and return false.
     retries = [(take("bolt", 5), s.first_write(1))]
-    expect(s.result(1, "commands/take", retries[0][0], **retries[0][1]), True)
+    expect(s[1].result("/v1/commands/take", retries[0][0], **retries[0][1]), True)
 
     # A new client and old servers.
     expect(new_client(1, "take", "screw", "1", "0", ""), "true")
     expect(new_client(1, "take", "screw", "100", "0", ""), "false")
     for words in ("take", "screw", "1", "1", ""), ("clear", "screw"):
         assert "decode" in new_client(1, *words, code=1)
-    expect(s.post(1, "commands/take", take("screw", keep=1))[0], 400)
+    expect(s[1].post("/v1/commands/take", take("screw", keep=1))[0], 400)
 
     # New servers before the upgrade.
     s.switch(1, s.new)
-    s.lead(2)
+    s.lead(s[2])
     retries.append((take("bolt", 3), s.first_write(1)))
-    expect(s.result(1, "commands/take", retries[1][0], **retries[1][1]), True)
+    expect(s[1].result("/v1/commands/take", retries[1][0], **retries[1][1]), True)
     s.switch(2, s.new)
     s.switch(3, s.new)
     for route, body in ("take", take("screw", keep=1)), ("clear", {"article": "screw"}):
-        expect(s.post(1, f"commands/{route}", body)[1]["error"], "level_too_low")
+        expect(s[1].post(f"/v1/commands/{route}", body)[1]["error"], "level_too_low")
     assert "level" in new_client(1, "clear", "screw", code=1)
     expect(new_client(1, "take", "screw", "1", "0", "mallory"), "true")
     expect(details(1, "screw"), {"count": 7})
@@ -327,21 +246,21 @@ def stock_clients(s: Service) -> None:
     expect(details(1, "screw"), {"count": 7, "is_low": True})
 
     # The server names the user, whatever the client claims.
-    s.result(1, "commands/add", take("screw", 93))
+    s[1].result("/v1/commands/add", take("screw", 93))
     for i, verb in itertools.product(IDS, ("take", "take-without-session")):
         for fields in {}, s.first_write(i):
             for forged in "ann", {"name": "ann"}:
-                expect(s.post(i, "commands/take", take("screw", by=forged), **fields)[0], 400)
-            s.result(i, "commands/take", take("screw"), **fields)
+                expect(s[i].post("/v1/commands/take", take("screw", by=forged), **fields)[0], 400)
+            s[i].result("/v1/commands/take", take("screw"), **fields)
             expect(details(i, "screw")["last_taker"], "bob")
         expect(new_client(i, verb, "screw", "1", "0", "bob"), "true")
         expect(details(i, "screw")["last_taker"], "ann")
-    s.result(1, "commands/take", take("screw"))
-    s.run(given.stock_client, s.at(), "take", "screw", "1")
+    s[1].result("/v1/commands/take", take("screw"))
+    run(given.stock_client, s.at(), "take", "screw", "1")
     expect(details(1, "screw"), {"count": 80, "last_taker": "ann"})
 
     # The new field and the new command.
-    expect(s.result(2, "commands/take", take("screw", keep=80)), False)
+    expect(s[2].result("/v1/commands/take", take("screw", keep=80)), False)
     expect(new_client(2, "take", "screw", "1", "80", ""), "false")
     expect(new_client(2, "take", "screw", "1", "79", ""), "true")
     expect(new_client(3, "clear", "screw"), "79")
@@ -352,56 +271,57 @@ def stock_clients(s: Service) -> None:
             if is_restarted:
                 s.switch(i, s.new)
             for body, fields in retries:
-                expect(s.result(i, "commands/take", body, **fields), True)
-            expect(s.result(i, "commands/clear", {"article": "nail"}, **clear), 12)
+                expect(s[i].result("/v1/commands/take", body, **fields), True)
+            expect(s[i].result("/v1/commands/clear", {"article": "nail"}, **clear), 12)
     expect(details(1, "bolt"), {"count": 1, "is_low": True})
     s.compare_states()
-    check_openapi(receive(s.send(1, "/v1/openapi.json"))[1])
+    check_openapi(s[1].get("/v1/openapi.json"))
 
 
 def watch_the_upgrade(s: Service) -> None:
     """The upgrade alone adds `is_low` to the details of the 9 nails."""
-    def in_all(start: str) -> int:
-        return sum(s.metric(i, start) for i in IDS)
+    def in_all(start: str) -> float:
+        return sum(s[i].metric(start) for i in IDS)
 
     nails = {"article": "nail"}
-    by_http = {(i, query): s.send(i, f"/v1/queries/{query}?unlike=" +
-                                  s.post(i, f"queries/{query}", nails)[1]["tag"], nails)
+    by_http = {(i, query): s[i].send(f"/v1/queries/{query}?unlike=" +
+                                     s[i].post(f"/v1/queries/{query}", nails)[1]["tag"], nails,
+                                     prefer="wait=600")
                for i in IDS for query in ("left", "details")}
     new = s.spawn(given.upgrade_client, s.at(1), "watch", "nail")
     old = [s.spawn(given.upgrade_client, s.at(1), "old-watch", "nail"),
            s.spawn(given.stock_client, s.at(), "watch", "nail")]
     expect([next_line(each) for each in (new, *old)], ["9 false ''", "9", "9"])
-    until("all watches wait", lambda: in_all("quorate_service_watches ") == len(by_http) + 3)
+    until("all watches wait", lambda: in_all("quorate_service_watches") == len(by_http) + 3)
 
     s.upgrade()
     expect(next_line(new), "9 true ''")
     for i in IDS:
-        expect(receive(by_http[i, "details"])[1]["result"], {"count": 9, "is_low": True})
+        expect(by_http[i, "details"].finish()[1]["result"], {"count": 9, "is_low": True})
     # Nobody else gets an answer until the count changes: not from these writes, and not by itself.
     for _ in range(20):
-        s.result(1, "commands/add", {"article": "washer", "count": 1})
+        s[1].result("/v1/commands/add", {"article": "washer", "count": 1})
     expect(in_all('quorate_service_requests_total{route="watches/details"'), len(IDS) + 1)
     # stock_client repeats its watch after 20 s.
-    assert in_all('quorate_service_requests_total{route="watches/left"') <= PATIENCE // 20
-    s.result(1, "commands/add", {**nails, "count": 3})
+    assert in_all('quorate_service_requests_total{route="watches/left"') <= 3
+    s[1].result("/v1/commands/add", {**nails, "count": 3})
     expect([next_line(each) for each in (new, *old)], ["12 false ''", "12", "12"])
     for i in IDS:
-        expect(receive(by_http[i, "left"])[1]["result"], 12)
+        expect(by_http[i, "left"].finish()[1]["result"], 12)
 
 
-def check_openapi(description: dict[str, Value]) -> None:
-    def resolved(schema: Value) -> Value:
+def check_openapi(description: dict[str, Json]) -> None:
+    def resolved(schema: Json) -> Json:
         while "$ref" in schema:
             path, schema = schema["$ref"].split("/")[1:], description
             for name in path:
                 schema = schema[name]
         return schema
 
-    def content(part: Value) -> Value:
+    def content(part: Json) -> Json:
         return resolved(resolved(part)["content"]["application/json"]["schema"])
 
-    def result_type(post: Value) -> Value:
+    def result_type(post: Json) -> Json:
         result = resolved(content(post["responses"]["200"])["properties"]["result"])
         return resolved(result.get("anyOf", [result])[0])["type"]  # a number may also be text
 
@@ -417,10 +337,10 @@ def check_openapi(description: dict[str, Value]) -> None:
 
 def sqlite_under_load(s: Service) -> None:
     """A durable state machine, whose database also has the sessions."""
-    def sql(text: str) -> dict[str, Value]:
+    def sql(text: str) -> dict[str, Json]:
         return {"statements": [{"sql": text}]}
 
-    def rows(text: str) -> Value:
+    def rows(text: str) -> Json:
         """Each value is an object whose only key is its type."""
         found = s.client().read("select", sql=text)["rows"]
         return [[value for typed in row for value in typed.values()] for row in found]
@@ -433,22 +353,22 @@ def sqlite_under_load(s: Service) -> None:
 
     s.client().write("execute", **sql("CREATE TABLE t(n)"))
     insert, retry = sql("INSERT INTO t VALUES(-1)"), s.first_write(1)
-    kept: list[Value] = []
+    kept: list[Json] = []
 
     def before_upgrade() -> None:
         expect(rows("SELECT name FROM sqlite_schema WHERE name = 'audit'"), [])
-        kept.append(s.result(1, "commands/execute", insert, **retry))
+        kept.append(s[1].result("/v1/commands/execute", insert, **retry))
         assert "index" not in kept[0], kept
 
     roll_and_upgrade(s, lambda: http_load(s, write), before_upgrade)
     for i in IDS:
         s.switch(i, s.new, signal.SIGKILL)
-        expect(s.result(i, "commands/execute", insert, **retry), kept[0])
+        expect(s[i].result("/v1/commands/execute", insert, **retry), kept[0])
     count = next(numbers) + 1
     expect(rows("SELECT count(*), count(DISTINCT n) FROM t"), [[count, count]])
-    assert s.result(1, "commands/clear_audit", {}) > 0
-    assert s.result(2, "commands/execute", insert)["index"] > count
-    expect(s.run(given.upgrade_client, s.at(1), "old-execute", "DELETE FROM t WHERE n < 0"), "2")
+    assert s[1].result("/v1/commands/clear_audit", {}) > 0
+    assert s[2].result("/v1/commands/execute", insert)["index"] > count
+    expect(run(given.upgrade_client, s.at(1), "old-execute", "DELETE FROM t WHERE n < 0"), "2\n")
     expect(rows("SELECT name FROM audit"), [["bob"], ["ann"]])
 
 
@@ -458,7 +378,7 @@ def sqlite_old_watch(s: Service) -> None:
         s.switch(i, s.new)
     watch = s.spawn(given.upgrade_client, s.at(1), "old-watch-audit")
     expect(next_line(watch), "false")
-    until("the watch waits", lambda: any(s.metric(i, "quorate_service_watches ") for i in IDS))
+    until("the watch waits", lambda: any(s[i].metric("quorate_service_watches") for i in IDS))
     s.upgrade()
     expect(next_line(watch), "true")
 
@@ -476,8 +396,8 @@ def main() -> None:
     for test in tests:
         print(f"{test.__name__}, seed {given.seed}", flush=True)
         random.seed(given.seed)
-        with service(given.old, given.new) as s:
-            test(s)
+        with Service(given.old, given.new) as s:
+            test(s.bootstrap())
 
 
 if __name__ == "__main__":

@@ -4,69 +4,52 @@
 """Upgrades two servers of a release without witnesses under load, and then adds a witness."""
 import argparse
 import os
-import sys
 
-sys.dont_write_bytecode = True
-from trio import SERVERS, WITNESS, Trio, trio_of  # noqa: E402
-from cluster import ADD, IDS, PATIENCE, ask, until  # noqa: E402
+from cluster import ADD, IDS, Cluster, stock_load, until
 
 given = argparse.Namespace()
+SERVERS, WITNESS = (1, 2), 3
 
 
-def add_witness(trio: Trio) -> tuple[int, str]:
-    return trio.ctl(given.quoratectl, "add", str(WITNESS), f"127.0.0.1:{trio.peers[WITNESS]}",
-                    "witness")
+def upgrade(trio: Cluster, i: int) -> None:
+    trio[i].binary = given.new
+    trio[i].restart()
+    trio.settle()
 
 
-def upgrade(trio: Trio, i: int) -> None:
-    trio.commands[i] = [given.new]
-    trio.restart(i)
-    trio.await_protection()
-
-
-def lead(trio: Trio, i: int) -> None:
-    def leads() -> bool:
-        if trio.leader() != i:
-            trio.ctl(given.quoratectl, "transfer", str(i))
-        return trio.leader() == i
-    until(f"server {i} leads", leads)
-
-
-def old_servers_refuse(trio: Trio) -> None:
+def old_servers_refuse(trio: Cluster) -> None:
     """Server 1 has the new program, and server 2 the old one. Each of them leads once."""
-    trio.start(WITNESS, "--join")
-    trio.await_line(WITNESS, "to be added")
+    trio[WITNESS].start("--join").await_log("to be added")
     for leader in 2, 1:
-        lead(trio, leader)
-        code, text = add_witness(trio)
-        assert code != 0 and "too old for witnesses" in text, text
-        assert [trio.metric(i, "quorate_members") for i in SERVERS] == [2, 2]
-    trio.stop(WITNESS)
+        trio.lead(trio[leader])
+        text = trio.ctl("add", WITNESS, trio[WITNESS].peer, "witness", code=1)
+        assert "too old for witnesses" in text, text
+        assert [trio[i].metric("quorate_members") for i in SERVERS] == [2, 2]
+    trio[WITNESS].stop()
 
 
-def old_program_refuses_the_directory(trio: Trio) -> None:
+def old_program_refuses_the_directory(trio: Cluster) -> None:
     """Every start rewrites the newest segment, so this compares what the log holds. The servers are
     down meanwhile, so that they cannot repair it. (rule: role-is-for-life)"""
     def held() -> list[object]:
-        trio.start(WITNESS)
-        until("the witness runs", lambda: trio.status(WITNESS).get("state") == "running")
-        status = trio.status(WITNESS)
-        trio.stop(WITNESS)
+        trio[WITNESS].start()
+        until("the witness runs", lambda: trio[WITNESS].status().get("state") == "running")
+        status = trio[WITNESS].status()
+        trio[WITNESS].stop()
         return [[status[key] for key in ("store", "cluster", "term", "base", "last_index")],
-                {file: data for file, data in trio.files(WITNESS).items() if file.suffix == ".snp"}]
+                {f: data for f, data in trio[WITNESS].files().items() if f.suffix == ".snp"}]
 
     for i in IDS:
-        trio.kill(i)
-    before, witness = held(), trio.commands[WITNESS]
-    trio.commands[WITNESS] = [given.old]
-    trio.start(WITNESS)
-    assert trio.processes[WITNESS].wait(PATIENCE) == 1
-    assert "cannot decode" in trio.log(WITNESS).read_text().splitlines()[-1]
-    trio.commands[WITNESS] = witness
+        trio[i].kill()
+    before, witness = held(), trio[WITNESS]
+    witness.binary, witness.flags = given.old, trio.flags
+    witness.start().await_exit(1)
+    assert "cannot decode" in witness.output().splitlines()[-1]
+    witness.binary, witness.flags = given.new, [*trio.flags, "--witness"]
     assert held() == before, "the old program has changed the witness's log"
     for i in IDS:
-        trio.start(i)
-    trio.await_protection()
+        trio[i].start()
+    trio.settle()
 
 
 def main() -> None:
@@ -74,25 +57,22 @@ def main() -> None:
     for program in "old", "new", "stock_client", "quoratectl":
         parser.add_argument(program, type=os.path.abspath)
     parser.parse_args(namespace=given)
-    with trio_of(given.old, given.new, "--witness") as trio:
-        trio.flags = ["--election-timeout", "3000"]
-        trio.start(2, "--join")
-        trio.start(1, "--bootstrap", trio.members(SERVERS))
-        trio.await_protection()
+    with Cluster(given.old, "--election-timeout", "3000", ids=SERVERS,
+                 quoratectl=given.quoratectl) as trio:
+        trio.bootstrap().settle()
+        trio.add(WITNESS, given.new, "--witness")
         upgrade(trio, 1)
         old_servers_refuse(trio)
-        with trio.load(given.stock_client, 2, *SERVERS):
+        with stock_load(given.stock_client, trio.at(*SERVERS), 2):
             upgrade(trio, 2)
-            trio.start(WITNESS, "--join")
-            trio.await_line(WITNESS, "to be added")
-            code, text = add_witness(trio)
-            assert code == 0, text
-            trio.await_protection()
+            trio[WITNESS].start("--join").await_log("to be added")
+            trio.ctl("add", WITNESS, trio[WITNESS].peer, "witness")
+            trio.settle()
         old_program_refuses_the_directory(trio)
-        assert ask(trio.ports[WITNESS], "/v1/snapshots", {})[0] == 200
+        assert trio[WITNESS].ask("/v1/snapshots", {})[0] == 200
         old_program_refuses_the_directory(trio)
-        trio.kill(trio.await_protection())
-        until("a write", lambda: ask(trio.ports[trio.leader()], *ADD)[0] == 200)
+        trio.settle().kill()
+        until("a write", lambda: trio.leader().ask(*ADD)[0] == 200)
     print("  a witness joins after the upgrade, and the old program refuses its directory")
 
 

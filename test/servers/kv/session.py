@@ -1,0 +1,1 @@
+../../../example/python_session/session.py

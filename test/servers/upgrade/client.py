@@ -1,0 +1,1 @@
+../../../example/stock/client.py
