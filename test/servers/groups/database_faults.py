@@ -43,7 +43,8 @@ def expect_no_damage(server: Server) -> None:
 def power_cuts(trial: Trial, disks: list[LoopDisk], client: str, rounds: int) -> None:
     """The pauses only vary the faults."""
     with_snapshots = 0
-    with Writes(trial.running, GROUPS, trial.writes) as load:
+    # On a slow disk, the hosts reach their small --max-live-bytes for a moment.
+    with Writes(trial.running, GROUPS, trial.writes, retried=["host_full"]) as load:
         for number in range(rounds):
             drained = HOSTS[number // 2 % len(HOSTS)]
             trial.ctl("activate 1,2,3,4", HOSTS)

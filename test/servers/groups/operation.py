@@ -33,8 +33,8 @@ Write = tuple[int, str]  # group and key; the value is the key
 class GroupClient(contextlib.AbstractContextManager["GroupClient"]):
     """Posts to random servers until one has the group and answers. The list may change."""
 
-    def __init__(self, servers: Sequence[Server]) -> None:
-        self.servers = servers
+    def __init__(self, servers: Sequence[Server], retried: Sequence[str] = ()) -> None:
+        self.servers, self.retried = servers, ["wrong_group", *retried]  # names of errors
         self.links: dict[Server, Client] = {}
 
     def __exit__(self, *_: object) -> None:
@@ -51,7 +51,7 @@ class GroupClient(contextlib.AbstractContextManager["GroupClient"]):
                     status, answer = link.send(f"/v1/groups/{group}/{route}", body).receive()
                     if status == 200:
                         return answer
-                    expect(status in (503, 520) or answer["error"] == "wrong_group", answer)
+                    expect(status in (503, 520) or answer["error"] in self.retried, answer)
                 except (OSError, http.client.HTTPException):
                     link.close()
             return None
@@ -79,7 +79,8 @@ def check(client: GroupClient, group: int, key: str) -> None:
 class Writes(Load):
     """Writes new keys to random groups, and appends the acknowledged ones to `writes`."""
 
-    def __init__(self, servers: Sequence[Server], groups: int, writes: list[Write]) -> None:
+    def __init__(self, servers: Sequence[Server], groups: int, writes: list[Write],
+                 retried: Sequence[str] = ()) -> None:
         keys = itertools.count()
 
         def step(client: GroupClient) -> str:
@@ -87,8 +88,8 @@ class Writes(Load):
             put(client, *write)
             writes.append(write)
             return "applied"
-        super().__init__([functools.partial(step, GroupClient(servers)) for _ in range(CLIENTS)],
-                         WRITE_PAUSE)
+        super().__init__([functools.partial(step, GroupClient(servers, retried))
+                          for _ in range(CLIENTS)], WRITE_PAUSE)
 
     def await_writes(self) -> None:
         self.progress("applied", 50, PATIENCE)
