@@ -10,7 +10,7 @@
 #                                    TREE/build/demo/bin
 #   need_...                         each ends the script with a message if something is missing
 
-releases=(2dab5b9 9c4148f 7067f30f 7400c5e0)
+releases=(2dab5b9 9c4148f 7067f30f 7400c5e0 d70280c1)
 
 is_release() { [[ " ${releases[*]} " == *" $1 "* ]]; }
 
@@ -25,10 +25,10 @@ need_history() { # COMMIT...: exit code 77 if the clone is too short to have the
     for commit; do
         if [ -e .git ] && git cat-file -e "$commit^{commit}" 2>/dev/null; then continue; fi
         if [ ! -e .git ] || ! git rev-parse --quiet --verify HEAD^ >/dev/null; then
-            echo "$0: skipped: this copy has no history, so no commit $commit. Use a full clone."
+            echo "skipped: this copy has no history, so no commit $commit. Use a full clone."
             exit 77
         elif [ "$(git rev-parse --is-shallow-repository)" = true ]; then
-            echo "$0: skipped: this clone is shallow and has no commit $commit." \
+            echo "skipped: this clone is shallow and has no commit $commit." \
                 "Run git fetch --unshallow."
             exit 77
         fi
@@ -73,10 +73,14 @@ use_headers_of_today() {
 
 # The build type is Release because the demo sets it anyway, and would build everything again.
 # $without lists the examples to leave out, separated by semicolons.
-released_build() {
+released_configure() {
     cmake -S "$1" -B "$1/build/demo" -G Ninja --no-warn-unused-cli -DCMAKE_BUILD_TYPE=Release \
         "-DCMAKE_CXX_FLAGS_RELEASE=-O1 -Wno-deprecated-declarations" \
         "-DCMAKE_CXX_COMPILER_LAUNCHER=$PWD/test/released/compile" \
-        -DQUORATE_BUILD_TESTS=OFF "-DQUORATE_WITHOUT=${without-}" >/dev/null &&
+        -DQUORATE_BUILD_TESTS=OFF "-DQUORATE_WITHOUT=${without-}" >/dev/null
+}
+
+released_build() {
+    released_configure "$1" &&
         cmake --build "$1/build/demo" --parallel "${QUORATE_JOBS:-$(nproc)}" --target "${@:2}"
 }

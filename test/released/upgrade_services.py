@@ -1,77 +1,81 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Upgrades three nodes of stock, and then three hosts of shard_server, one by one under load.
+"""Upgrades nodes of stock, witnesses, and hosts of shard_server one by one under load, and rolls
+them back. The flags of the old programs show which scenarios apply.
 
 Each version leads the other, receives its snapshots and opens its directory. The clients and the
-quoratectl of both versions work throughout, and no acknowledged write is lost. The upgraded hosts
-then adopt a catalog."""
+quoratectl of both versions work throughout, and no acknowledged write is lost."""
 import argparse
 import contextlib
+import itertools
+import os
 import pathlib
-import re
-import signal
-import subprocess
 import sys
 from collections.abc import Callable, Iterator
 
 sys.dont_write_bytecode = True
-sys.path.append(str(pathlib.Path(__file__).resolve().parents[1] / "servers/groups"))
-from hosts import PATIENCE, Failure, wait_until  # noqa: E402
-from operation import (  # noqa: E402
-    Client, Load, Server, StockServer, Trial, check, expect, in_parallel, new_trial)
-from stored import post  # noqa: E402
+from cluster import (  # noqa: E402
+    IDS, ROOT, Cluster, Json, Load, Process, Server, execute, expect, run, until)
+from operation import GroupClient, Write, check, in_parallel, put  # noqa: E402
 
-ALL = (1, 2, 3)
 GROUPS = 10
 LARGE_VALUE = "x" * 100_000  # more than small_state_bytes_max, so that the snapshots are files
+
+
+def route(group: int | None, name: str) -> str:
+    return f"/v1/groups/{group}/{name}" if group else f"/v1/{name}"
+
+
+def with_data(cluster: Cluster) -> list[Server]:
+    return [server for server in cluster.running() if not server.is_witness()]
 
 
 class Upgrade:
     """The steps for nodes and hosts alike. `watched` has the groups whose leaders and snapshots
     are controlled; for a node it has only None."""
 
-    def __init__(self, trial: Trial, old: pathlib.Path, new: pathlib.Path,
+    def __init__(self, cluster: Cluster, old: pathlib.Path, new: pathlib.Path,
                  watched: list[int | None], await_writes: Callable[[], None]) -> None:
-        self.trial, self.old, self.new = trial, old, new
+        self.cluster, self.old, self.new = cluster, old, new
         self.watched = watched
         self.await_writes = await_writes
+        self.after_start: Callable[[], None] = lambda: None
 
-    def status(self, number: int, group: int | None) -> dict:
-        path = f"/v1/groups/{group}/status" if group else "/v1/status"
-        return self.trial.servers[number].status(path)
+    def status(self, number: int, group: int | None) -> Json:
+        return self.cluster[number].get(route(group, "status"))
 
     def highest(self, field: str, group: int | None) -> int:
-        return max(self.status(server.number, group)[field] or 0 for server in self.trial.running)
+        return max(self.status(server.id, group)[field] or 0 for server in self.cluster.running())
 
     def ctl(self, version: pathlib.Path, line: str, group: int | None = None) -> None:
         """Tries a few times, because a change of the leader may interrupt the command."""
-        self.trial.tool = str(version / "quoratectl")
-        command = self.trial.command(f"--group {group} {line}" if group else line, ALL)
+        self.cluster.quoratectl = str(version / "quoratectl")
         for _ in range(5):
-            done = subprocess.run(command, capture_output=True, text=True, check=False,
-                                  timeout=3 * PATIENCE)
+            done = self.cluster.try_ctl(*(f"--group {group} {line}" if group else line).split())
             if done.returncode == 0 or "already" in done.stderr:
                 return
             self.await_writes()
-        raise Failure(str(done))
+        raise AssertionError(done)
 
     def stop(self, number: int) -> None:
-        server = self.trial.servers[number]
-        self.trial.running.remove(server)
-        expect(server.end(signal.SIGTERM) == 0, f"server {number} did not stop cleanly")
+        if any(server.is_witness() for server in self.cluster):
+            self.ctl(self.new, f"safe-to-stop {number}")
+        self.cluster[number].stop()
 
     def start(self, number: int, version: pathlib.Path) -> None:
-        command = self.trial.servers[number].command
-        command[0] = str(version / pathlib.Path(command[0]).name)
+        server = self.cluster[number]
+        server.binary = str(version / os.path.basename(server.binary))
         goals = {group: self.highest("commit", group) for group in self.watched}
-        self.trial.start(number)
-        wait_until(lambda: all((self.status(number, group)["applied"] or 0) >= goal
-                               for group, goal in goals.items()), f"server {number} to catch up")
+        server.start().await_open()
+        until(f"{server} catches up", lambda: all(
+            (self.status(number, group).get("applied") or 0) >= goal
+            for group, goal in goals.items()))
         self.await_writes()
         for tool in self.old, self.new:
             for group in self.watched:
                 self.ctl(tool, "members", group)
+        self.after_start()
 
     def replace(self, number: int, version: pathlib.Path) -> None:
         self.stop(number)
@@ -88,19 +92,19 @@ class Upgrade:
     def compact(self, group: int | None, index: int) -> None:
         def is_compacted() -> bool:
             self.await_writes()
-            for server in self.trial.running:
-                post(server, f"groups/{group}/snapshots" if group else "snapshots", {})
-            return all(self.status(server.number, group)["base"] >= index
-                       for server in self.trial.running)
-        wait_until(is_compacted, f"the logs to be compacted up to index {index}")
+            for server in with_data(self.cluster):
+                server.post(route(group, "snapshots"))
+            return all(self.status(server.id, group)["base"] >= index
+                       for server in with_data(self.cluster))
+        until(f"the logs are compacted up to index {index}", is_compacted)
 
     def lead(self, number: int, tool: pathlib.Path) -> None:
         """By priority, because a host's groups return to their preferred leaders."""
         for group in self.watched:
-            for each in ALL:
-                self.ctl(tool, f"priority {each} {int(each == number)}", group)
-        wait_until(lambda: all(self.status(number, group)["role"] == "leader"
-                               for group in self.watched), f"server {number} to lead")
+            for server in with_data(self.cluster):
+                self.ctl(tool, f"priority {server.id} {int(server.id == number)}", group)
+        until(f"server {number} leads", lambda: all(
+            self.status(number, group)["role"] == "leader" for group in self.watched))
         self.await_writes()
 
     def run(self) -> None:
@@ -114,119 +118,205 @@ class Upgrade:
         self.replace(1, old)
         print("  it returns to the old program", flush=True)
         self.lead(3, new)
-        for number in ALL:
+        for number in IDS:
             self.replace(number, new)
         print("  all are upgraded, the leader last", flush=True)
         self.replace_with_snapshot(2, old)
         self.replace(2, new)
         print("  an old server continues from a snapshot of the new ones", flush=True)
-        self.ctl(new, "upgrade")
+        self.roll_back_and_finish()
+
+    def run_with_witness(self) -> None:
+        """Server 3 is the witness. While another one is stopped, every write needs the witness."""
+        self.replace_with_snapshot(3, self.new)
+        self.replace(1, self.new)
+        print("  a new witness lets an old server commit alone", flush=True)
+        self.lead(1, self.old)
+        self.replace_with_snapshot(3, self.old)
+        self.replace_with_snapshot(2, self.new)
+        print("  it returns to the old program, and lets a new server commit alone", flush=True)
+        self.replace(3, self.new)
+        self.roll_back_and_finish()
+
+    def roll_back_and_finish(self) -> None:
+        for version in self.old, self.new:
+            for number in IDS:
+                self.replace(number, version)
+        print("  all return to the old program, and are upgraded again", flush=True)
+        self.ctl(self.new, "upgrade")
         self.await_writes()
 
 
 @contextlib.contextmanager
-def stock_load(trial: Trial, version: pathlib.Path) -> Iterator[Callable[[], None]]:
+def stock_writes(cluster: Cluster, version: pathlib.Path,
+                 name: str) -> Iterator[Callable[[], None]]:
     """Runs stock_client, which fails if one of its writes was rejected, lost or applied twice.
-    Yields a function that waits for more of its writes."""
-    output = trial.root / f"load-{len(list(trial.root.glob('load-*')))}"
-    addresses = ",".join(server.at for server in trial.running)
-    with output.open("w") as file:
-        client = subprocess.Popen([version / "stock_client", addresses, "load", "0", "2"],
-                                  stdout=file, stderr=file)
+    Yields a function that waits until all running servers have more of its writes."""
+    with Process(cluster.folder / f"{name}_client.log") as client:
+        addresses = ",".join(server.at for server in with_data(cluster))
+        client.launch([version / "stock_client", addresses, "load", 0, 2])
+        query = {"article": client.await_log(r"writing to (\S+)\n")[1]}
 
-    def article() -> str:
-        expect(client.poll() is None, f"{client.args} has ended: {output.read_text()}")
-        return "".join(re.findall(r"writing to (\S+)\n", output.read_text()))
+        def count() -> int:
+            return min(int(each.result("/v1/queries/left", query)) for each in with_data(cluster))
 
-    def count(server: Server) -> int:
-        return post(server, "queries/left", {"article": article()})
-
-    def await_writes() -> None:
-        goal = count(trial.running[0]) + 20
-        wait_until(lambda: all(count(server) >= goal for server in trial.running),
-                   f"writes of {client.args}")
-    try:
-        wait_until(lambda: bool(article()), "the first write")
+        def await_writes() -> None:
+            goal = count() + 20
+            until(f"the {name} client writes", lambda: not client.is_running() or count() >= goal)
+            client.check_running()
         yield await_writes
-        written = article()
-        client.terminate()
-        expect(client.wait(PATIENCE) == 0, f"{client.args} has failed: {output.read_text()}")
-    finally:
-        client.kill()
-        client.wait()
-    result = output.read_text().splitlines()[-1]
-    for server in trial.running:
-        left = post(server, "queries/left", {"article": written})
-        expect(left >= int(result.split()[1]), f"node {server.number} counts {left}: {result}")
-    print(f"  {client.args[0]}: {result}", flush=True)
+        client.stop()
+        result = client.output().splitlines()[-1]
+        expect(count() >= int(result.split()[1]), f"a server counts only {count()}: {result}")
+        print(f"  the {name} client: {result}", flush=True)
 
 
-def upgrade_nodes(old: pathlib.Path, new: pathlib.Path) -> None:
-    with new_trial(str(old / "stock"), str(old / "quoratectl"), len(ALL), 0, StockServer) as trial:
-        members = ",".join(f"{n}={server.peer}" for n, server in trial.servers.items())
-        for number, server in trial.servers.items():
-            server.start(*(["--bootstrap", members] if number == 1 else ["--join"]))
-            trial.running.append(server)
-        wait_until(lambda: all(server.status()["ready"] for server in trial.running), "a leader")
-        with stock_load(trial, old) as await_old, stock_load(trial, new) as await_new:
-            def await_writes() -> None:
-                await_old()
-                await_new()
-            Upgrade(trial, old, new, [None], await_writes).run()
+@contextlib.contextmanager
+def loaded_nodes(cluster: Cluster, old: pathlib.Path, new: pathlib.Path) -> Iterator[Upgrade]:
+    with (stock_writes(cluster, old, "old") as await_old,
+          stock_writes(cluster, new, "new") as await_new):
+        def await_writes() -> None:
+            await_old()
+            await_new()
+        yield Upgrade(cluster, old, new, [None], await_writes)
+
+
+@contextlib.contextmanager
+def loaded_hosts(cluster: Cluster, old: pathlib.Path, new: pathlib.Path) -> Iterator[Upgrade]:
+    writes: list[Write] = []
+    with GroupClient(with_data(cluster)) as client:
+        client.post(1, "commands/put", key="large", value=LARGE_VALUE)
+
+        def write() -> str:
+            group, key = 1 + len(writes) % GROUPS, f"key{len(writes)}"
+            put(client, group, key)
+            writes.append((group, key))
+            return "applied"
+        with Load([write]) as load:
+            yield Upgrade(cluster, old, new, [1, 2], lambda: load.progress("applied", 2 * GROUPS))
+    for server in cluster:
+        for group in range(1, GROUPS + 1):
+            members = server.get(route(group, "members"))["members"]
+            expect([each["id"] for each in members] == list(IDS), members)
+    for server in with_data(cluster):  # each host answers from its own replicas
+        in_parallel([server], writes, check)
+        value = server.result("/v1/groups/1/queries/get", {"key": "large"})
+        expect(value == LARGE_VALUE, f"{server} has lost the large value")
+    print(f"  every host has all {len(writes)} acknowledged writes", flush=True)
+
+
+def has_flag(program: pathlib.Path, flag: str) -> bool:
+    done = execute(program, "--help")
+    return flag in (done.stdout + done.stderr).split()
+
+
+def nodes(old: pathlib.Path, new: pathlib.Path) -> None:
+    with Cluster(old / "stock") as cluster:
+        if has_flag(old / "stock", "--autopilot"):
+            for server in cluster:
+                server.flags += ["--autopilot", "--zone", f"z{server.id}"]
+        with loaded_nodes(cluster.bootstrap(), old, new) as upgrade:
+            upgrade.run()
+
+
+def nodes_with_witness(old: pathlib.Path, new: pathlib.Path) -> None:
+    with Cluster(old / "stock", ids=[1, 2]) as cluster:
+        cluster.add(3, str(old / "quorate_witness"))
+        with loaded_nodes(cluster.bootstrap(), old, new) as upgrade:
+            upgrade.run_with_witness()
+
+
+def first_witness(old: pathlib.Path, new: pathlib.Path) -> None:
+    print(run(ROOT / "test/servers/witness/upgrade.py", old / "stock", new / "stock",
+              new / "stock_client", new / "quoratectl"), end="")
 
 
 def adopt_catalog(upgrade: Upgrade) -> None:
-    trial, old, new = upgrade.trial, upgrade.old, upgrade.new
+    """For a release without catalogs."""
+    cluster, old, new = upgrade.cluster, upgrade.old, upgrade.new
     upgrade.replace(3, old)
-    trial.tool = str(new / "quoratectl")
-    trial.ctl("catalog adopt", [3], 1, "upgrade all hosts first")
-    trial.ctl("catalog adopt", [1], 1, "host 3")
+    cluster.quoratectl = str(new / "quoratectl")
+    assert "upgrade all hosts first" in cluster.ctl("catalog", "adopt", at=[3], code=1)
+    assert "host 3" in cluster.ctl("catalog", "adopt", at=[1], code=1)
     upgrade.replace(3, new)
-    trial.ctl("catalog adopt", [1], 0, f"with {GROUPS} groups")
-    trial.ctl("autopilot wait", [2])
+    assert f"with {GROUPS} groups" in cluster.ctl("catalog", "adopt", at=[1])
+    cluster.ctl("autopilot", "wait", at=[2])
     print("  they adopt a catalog, but only when all are upgraded", flush=True)
-    trial.tool = str(old / "quoratectl")
-    trial.ctl("create 99", [1], 0, "created 1 group")
-    trial.ctl("destroy 99", [1], 0, "destroyed 1 group")
-    trial.ctl("create 99", [1], 1, "cannot be used again")
+    cluster.quoratectl = str(old / "quoratectl")
+    assert "created 1 group" in cluster.ctl("create", 99, at=[1])
+    assert "destroyed 1 group" in cluster.ctl("destroy", 99, at=[1])
+    assert "cannot be used again" in cluster.ctl("create", 99, at=[1], code=1)
     print("  the old quoratectl creates and destroys through it", flush=True)
     upgrade.stop(3)
-    trial.servers[3].command[0] = str(old / "shard_server")
-    expect(trial.servers[3].run("").returncode == 1, "the old program has opened the directory")
+    cluster[3].binary = str(old / "shard_server")
+    expect(cluster[3].run().returncode == 1, "the old program has opened the directory")
     upgrade.start(3, new)
 
 
-def upgrade_hosts(old: pathlib.Path, new: pathlib.Path) -> None:
-    with new_trial(str(old / "shard_server"), str(old / "quoratectl"), len(ALL), GROUPS) as trial:
-        trial.create()
-        with Client(trial.running) as client:
-            client.post(1, "commands/put", key="large", value=LARGE_VALUE)
-        with Load(trial.running, GROUPS, trial.writes) as load:
-            upgrade = Upgrade(trial, old, new, [1, 2], load.await_writes)
+def hosts(old: pathlib.Path, new: pathlib.Path) -> None:
+    with Cluster(old / "shard_server", quoratectl=old / "quoratectl") as cluster:
+        cluster.bootstrap().ctl("create", f"1-{GROUPS}")
+        with loaded_hosts(cluster, old, new) as upgrade:
             upgrade.run()
-            adopt_catalog(upgrade)
-        trial.expect_all_on(*ALL)
-        for server in trial.running:  # each host answers from its own replicas
-            in_parallel([server], trial.writes, check)
-            value = post(server, "groups/1/queries/get", {"key": "large"})
-            expect(value == LARGE_VALUE, f"host {server.number} has lost the large value")
-        print(f"  every host has all {len(trial.writes)} acknowledged writes")
+            if not has_flag(old / "shard_server", "--found"):
+                adopt_catalog(upgrade)
+
+
+@contextlib.contextmanager
+def loaded_catalog(cluster: Cluster, old: pathlib.Path, new: pathlib.Path) -> Iterator[Upgrade]:
+    """The catalog changes after each restart, so each version reads records of the other."""
+    cluster.add_flags("--found", cluster.members(), "--create", f"1-{GROUPS}",
+                      "--stable-after", 1500)
+    for server in cluster:
+        server.flags += ["--zone", f"z{server.id}"]
+        server.start()
+    cluster[1].await_ready()
+    cluster.ctl("autopilot", "wait")
+    uuid, numbers = cluster[1].get("/v1/catalog")["uuid"], itertools.count(100)
+    with loaded_hosts(cluster, old, new) as upgrade:
+        def change_catalog() -> None:
+            group = next(numbers)
+            upgrade.ctl(old if group % 2 else new, f"create {group}")
+            upgrade.ctl(new if group % 2 else old, f"destroy {group}")
+        upgrade.after_start = change_catalog
+        yield upgrade
+    expect(cluster[1].get("/v1/catalog")["uuid"] == uuid, "the catalog was replaced")
+    for group in range(100, next(numbers)):
+        assert "cannot be used again" in cluster.ctl("create", group, code=1)
+
+
+def hosts_with_catalog(old: pathlib.Path, new: pathlib.Path) -> None:
+    with (Cluster(old / "shard_server", quoratectl=old / "quoratectl") as cluster,
+          loaded_catalog(cluster, old, new) as upgrade):
+        upgrade.run()
+
+
+def hosts_with_witness(old: pathlib.Path, new: pathlib.Path) -> None:
+    with Cluster(old / "shard_server", quoratectl=old / "quoratectl") as cluster:
+        cluster[3].flags.append("--witness")
+        with loaded_catalog(cluster, old, new) as upgrade:
+            upgrade.run_with_witness()
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     for version in ("new", "old"):
         parser.add_argument(version, type=lambda path: pathlib.Path(path).resolve(),
-                            help="a folder with stock, stock_client, shard_server and quoratectl")
+                            help="a folder with stock, stock_client, shard_server, quoratectl and, "
+                                 "if the release has it, quorate_witness")
+    parser.add_argument("scenarios", nargs="*", help="default: all that apply")
     given = parser.parse_args()
-    print(f"three nodes of {given.old}/stock", flush=True)
-    upgrade_nodes(given.old, given.new)
-    print(f"three hosts of {given.old}/shard_server", flush=True)
-    upgrade_hosts(given.old, given.new)
+    has_witnesses = has_flag(given.old / "stock", "--witness")
+    scenarios = [nodes, nodes_with_witness if has_witnesses else first_witness, hosts]
+    if has_flag(given.old / "shard_server", "--found"):
+        scenarios += [hosts_with_catalog, hosts_with_witness]
+    by_name = {scenario.__name__: scenario for scenario in scenarios}
+    if not set(given.scenarios) <= set(by_name):
+        parser.error(f"the scenarios for this release are {', '.join(by_name)}")
+    for name in given.scenarios or by_name:
+        print(f"{name} of {given.old}", flush=True)
+        by_name[name](given.old, given.new)
 
 
 if __name__ == "__main__":
-    try:
-        main()
-    except Failure as failure:
-        sys.exit(f"FAILED: {failure}")
+    main()

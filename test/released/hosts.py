@@ -1,0 +1,1 @@
+../servers/groups/hosts.py
