@@ -9,10 +9,30 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
         quorate_check(released_${name} 150 "${here}/released/commands" "${here}/released/${page}.md"
             <kv> <kv_ctl> <kv_client>)
     endforeach()
-    quorate_check(released_pages 600 "${here}/released/commands" 7400c5e0
-        <stock> <stock_tls> <shard_server> <live_counter> <quoratectl>)
+    foreach(release 7400c5e0 d70280c1)
+        quorate_check(released_pages_${release} 600 "${here}/released/commands" ${release}
+            <stock> <stock2> <stock_tls> <stock_client> <shard_server> <live_counter> <locks>
+            <locks_elect> <quorate_witness> <quoratectl>)
+    endforeach()
     quorate_check(released_data 600 "${here}/released/stored.py"
-        <stock> <shard_server> <quoratectl>)
+        <stock> <stock2> <locks> <shard_server> <quoratectl>)
+    quorate_check(released_data_large 600 LONG "${here}/released/stored.py"
+        <large_store> <quoratectl>)
+    quorate_check(released_version 60 "${here}/released/version")
+
+    quorate_check(released_comparison 60 "${here}/released/surface/facts_test.py")
+    quorate_check(released_surface 600 "${here}/released/surface/check.py" <stock> <stock_tls>
+        <locks> <shard_server> <quorate_witness> <quoratectl> <inspect>)
+    quorate_check(released_surface_kv 300 "${here}/released/surface/check.py"
+        <kv> <kv_ctl> <kv_client>)
+    quorate_check(released_surface_others 60 LONG "${here}/released/surface/check.py"
+        <large_store> <sqlite> <quorum_lab>)
+    if(CMAKE_SIZEOF_VOID_P EQUAL 8)  # some of the structs contain a std::size_t
+        quorate_program(released_encodings released/surface/encodings.cpp LINK OpenSSL::SSL)
+        target_compile_options(released_encodings PRIVATE -Wno-deprecated-declarations)
+        quorate_check(released_encodings 60 "${here}/released/surface/check.py"
+            <released_encodings>)
+    endif()
 endif()
 
 # The examples of the first release compile and run unchanged.
