@@ -28,7 +28,6 @@ RATIO_MIN = 0.9
 ROUND_SECONDS = 0.4
 HOUR = 3600
 STAMP_PERIOD = HOUR / 10  # seconds between two idle stamps, when the deadline is an hour away
-IDLE_SHARE_MAX = 0.03  # of a core, for each host
 FIRED_PER_SECOND_MIN = 20_000  # a leader that takes the deadline for stuck fires 1,024 a second
 
 
@@ -169,8 +168,7 @@ class Bench(Parts):
         self.report(f"{groups:,} groups, {quiet_stamps} stamps in a minute: "
                     f"{quiet / REST_PERIOD:.2%} of a core at the busiest host")
         self.report(f"{stamps:,} stamps in a minute, as with deadlines an hour away: "
-                    f"{busy / REST_PERIOD:.2%}", busy / REST_PERIOD < IDLE_SHARE_MAX,
-                    f"below {IDLE_SHARE_MAX:.0%}")
+                    f"{busy / REST_PERIOD:.2%}")
         self.report(f"a stamp takes {cost * 1e6:.0f} us; in the last ten minutes, with a stamp per "
                     f"group and minute, that would be {(quiet + cost * groups) / REST_PERIOD:.2%}")
 

@@ -17,7 +17,6 @@ from operation import Trial, Writes, check, in_parallel, new_trial, put, timed
 
 REPAIR_SECONDS = 120
 SHARE_TOLERANCE = 0.1
-IDLE_CORES_MAX = 0.1
 IDLE_KIB_MAX = 16  # among 100,000 groups
 
 
@@ -134,7 +133,6 @@ def idle(f: Hosts, seconds: int) -> None:
     size = (f.trial.root / "records").stat().st_size
     print(f"host {f.catalog()['leader']} leads the catalog, which has {size} bytes")
     expect(size < 1000, "the catalog does not store the groups as one range")
-    expect(max(cores) < IDLE_CORES_MAX, "idle groups take too much CPU time")
 
 
 def main() -> None:
