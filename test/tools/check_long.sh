@@ -225,10 +225,14 @@ run_upgrade() { # 30: rolling upgrades from the released servers, under load
     done
 }
 run_released() { # 60: the released examples, demos and tutorials with the current headers
+    install_for_all_stages
     check test/released/programs
-    built demo servers && built clang stock_tls live_counter &&
-        check test/released/commands --all 7400c5e0 $demo/stock $clang/stock_tls \
-            $demo/shard_server $clang/live_counter $demo/quoratectl
+    local release others=(stock2 stock_tls live_counter locks{,_elect} quorate_witness quorum_lab)
+    built demo servers && built clang "${others[@]}" || return
+    for release in 7400c5e0 d70280c1; do
+        check test/released/commands --all $release "${others[@]/#/$clang/}" \
+            $demo/{stock,stock_client,shard_server,sqlite,quoratectl}
+    done
 }
 
 # === sanitizers: lifetimes, threads and decoders

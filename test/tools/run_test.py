@@ -122,7 +122,7 @@ class Run(unittest.TestCase):
 
     def test_an_interrupted_run_ends_all_its_processes_and_continues(self) -> None:
         waits = "python3 -c 'import os, time; os.write(1, b\"waits\\n\"); time.sleep(120)'"
-        step = f"waits() {{ {waits} >&9; }}; check side_by_side waits -- waits"
+        step = f"check side_by_side {waits} -- {waits} >&9"
         with self.start("exec test/run --long 9>&1", SECOND=step) as process:
             for _ in range(2):
                 self.assertTrue("waits\n" in process.stdout)
