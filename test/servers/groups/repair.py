@@ -12,11 +12,13 @@ import time
 
 from catalog import Fleet, send
 from cluster import expect, until
+from cluster.calibration import echo_server_seconds
 from hosts import PATIENCE
 from operation import Trial, Writes, check, in_parallel, new_trial, put, timed
 
 REPAIR_SECONDS = 120
 SHARE_TOLERANCE = 0.1
+IDLE_MINUTE_MAX = 1  # the CPU time of each host, in echo servers
 IDLE_KIB_MAX = 16  # among 100,000 groups
 
 
@@ -133,6 +135,8 @@ def idle(f: Hosts, seconds: int) -> None:
     size = (f.trial.root / "records").stat().st_size
     print(f"host {f.catalog()['leader']} leads the catalog, which has {size} bytes")
     expect(size < 1000, "the catalog does not store the groups as one range")
+    expect(max(cores) * 60 < IDLE_MINUTE_MAX * echo_server_seconds(),
+           "idle groups take too much CPU time")
 
 
 def main() -> None:
