@@ -239,8 +239,8 @@ def adopt_catalog(upgrade: Upgrade) -> None:
     assert "upgrade all hosts first" in cluster.ctl("catalog", "adopt", at=[3], code=1)
     assert "host 3" in cluster.ctl("catalog", "adopt", at=[1], code=1)
     upgrade.replace(3, new)
-    assert f"with {GROUPS} groups" in cluster.ctl("catalog", "adopt", at=[1])
-    cluster.ctl("autopilot", "wait", at=[2])
+    assert f"with {GROUPS} groups" in cluster.ctl("catalog", "adopt", "--wait", 300, at=[1])
+    cluster.ctl("autopilot", "wait", "--wait", 300, at=[2])
     print("  they adopt a catalog, but only when all are upgraded", flush=True)
     cluster.quoratectl = str(old / "quoratectl")
     assert "created 1 group" in cluster.ctl("create", 99, at=[1])
@@ -255,7 +255,7 @@ def adopt_catalog(upgrade: Upgrade) -> None:
 
 def hosts(old: pathlib.Path, new: pathlib.Path) -> None:
     with Cluster(old / "shard_server", quoratectl=old / "quoratectl") as cluster:
-        cluster.bootstrap().ctl("create", f"1-{GROUPS}")
+        cluster.bootstrap().ctl("create", f"1-{GROUPS}", "--wait", 300)
         with loaded_hosts(cluster, old, new) as upgrade:
             upgrade.run()
             if not has_flag(old / "shard_server", "--found"):
@@ -271,7 +271,7 @@ def loaded_catalog(cluster: Cluster, old: pathlib.Path, new: pathlib.Path) -> It
         server.flags += ["--zone", f"z{server.id}"]
         server.start()
     cluster[1].await_ready()
-    cluster.ctl("autopilot", "wait")
+    cluster.ctl("autopilot", "wait", "--wait", 300)
     uuid, numbers = cluster[1].get("/v1/catalog")["uuid"], itertools.count(100)
     with loaded_hosts(cluster, old, new) as upgrade:
         def change_catalog() -> None:

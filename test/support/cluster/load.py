@@ -31,6 +31,7 @@ class Load:
 
     def __exit__(self, failure: object, *_: object) -> None:
         self.ended.set()
+        self.check()  # it may be the cause of the failure
         if not failure:
             self.end()
 
