@@ -26,7 +26,7 @@ public:
     explicit free_ports(std::size_t count) {
         std::random_device random;
         for (int tries = 0; numbers_.size() < count && tries < 10000; ++tries)
-            try_to_hold(static_cast<std::uint16_t>(20000 + random() % 12000));
+            try_to_hold(static_cast<std::uint16_t>(20000 + random() % 9000));
     }
     free_ports(free_ports const&) = delete;
     free_ports& operator=(free_ports const&) = delete;

@@ -16,8 +16,11 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     endforeach()
     quorate_check(released_data 600 "${here}/released/stored.py"
         <stock> <stock2> <locks> <shard_server> <quoratectl>)
-    quorate_check(released_data_large 600 LONG "${here}/released/stored.py"
+    quorate_check(released_data_large 600 "${here}/released/stored.py"
         <large_store> <quoratectl>)
+    if(TEST released_data_large)  # the stored clusters have fixed peer addresses
+        set_tests_properties(released_data released_data_large PROPERTIES RESOURCE_LOCK ports)
+    endif()
     quorate_check(released_version 60 "${here}/released/version")
 
     quorate_check(released_comparison 60 "${here}/released/surface/facts_test.py")
