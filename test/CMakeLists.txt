@@ -4,7 +4,7 @@
 # A new file in the folder of a suite needs no line here. Any other test is one line in a stage:
 #     quorate_suite(name seconds folder)        a Boost.Test program of all files in a folder
 #     quorate_check(name seconds command...)    a command; <kv> is the path of the program kv
-# functions.cmake has their options.
+# functions.cmake has their options. Tests marked LONG run only in a part of test/run --long.
 include(functions.cmake)
 set(here "${CMAKE_CURRENT_SOURCE_DIR}")
 include_directories(. ../example)
@@ -52,11 +52,11 @@ endif()
 # The largest suites come first, so that no large unit is left alone on one CPU at the end. TSan
 # gets the code that has threads.
 quorate_stage(quick)
+set(threaded_node admin_server autopilot_threads instantiation late_signal real server threaded
+    tokens)
+list(TRANSFORM threaded_node REPLACE .+ "library/node/\\0.cpp")
 quorate_suite(node_tests 600 library/node EXCEPT ${elsewhere} LINK quorate::service
-    TSAN library/node/admin_server.cpp library/node/instantiation.cpp library/node/late_signal.cpp
-    library/node/real.cpp
-         library/node/server.cpp library/node/threaded.cpp library/node/tokens.cpp
-         library/node/autopilot_threads.cpp)
+    TSAN ${threaded_node})
 quorate_suite(unit 600 unit library/contract EXCEPT ${elsewhere} LINK ${tls} ${json}
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
          unit/transports/in_process.cpp)
@@ -97,7 +97,7 @@ target_link_libraries(preloaded PRIVATE quorate::quorate ${CMAKE_DL_LIBS})
 quorate_suite(process 2000 servers/kv LINK ${tls} FILTER !${clusters},${limits},${restarts}
     STARTS kv kv_client kv_ctl kv_rocksdb quoratectl stock ${with_tls} preloaded)
 quorate_check(process_clusters 2000 <process> --run_test=${clusters})
-quorate_check(process_limits 1200 LONG <process> --run_test=${limits})
+quorate_check(process_limits 1200 <process> --run_test=${limits})
 quorate_check(process_restarts 1200 <process> --run_test=${restarts})
 
 if(QUORATE_SANITIZE MATCHES "thread")  # this file needs no server
@@ -119,20 +119,19 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
         --run_test=!process_client_limits/a_pipeline_of_reports* ENVIRONMENT QUORATE_CLIENT_TLS=1)
 
     quorate_program(serve_sample servers/serve/sample.cpp WITHOUT_BASE LINK quorate::serve_tls)
-    quorate_check(serve 300 LONG "${here}/servers/serve/run" <serve_sample> <quoratectl> <stock>)
+    quorate_check(serve 300 "${here}/servers/serve/run" <serve_sample> <quoratectl> <stock>)
     quorate_check(faults 300 "${here}/servers/faults/run" <stock> <quoratectl>)
     quorate_check(outbox 300 LONG "${here}/servers/serve/outbox.py" <outbox>)
     quorate_check(autopilot_operation 300 "${here}/servers/autopilot/operate.py" <stock>
         <quoratectl>)
     quorate_check(proxies 300 LONG "${here}/servers/serve/proxies.py" <stock>)
-    quorate_check(stop_stock 300 "${here}/servers/serve/stop.py" <stock> <quoratectl>)
-    quorate_check(stop_kv 300 LONG "${here}/servers/serve/stop.py" <kv> <quoratectl>)
-    quorate_check(stop_shard_server 300 LONG "${here}/servers/serve/stop.py" <shard_server>
-        <quoratectl>)
+    foreach(name stock kv shard_server)
+        quorate_check(stop_${name} 300 "${here}/servers/serve/stop.py" <${name}> <quoratectl>)
+    endforeach()
     quorate_program(upgrade_client servers/upgrade/client.cpp LINK quorate::client)
     quorate_check(upgrade_stock 600 "${here}/servers/upgrade/upgrade.py"
         <stock> <stock2> <quoratectl> <upgrade_client> <stock_client>)
-    quorate_check(upgrade_page 300 LONG "${here}/servers/upgrade/page.py"
+    quorate_check(upgrade_page 300 "${here}/servers/upgrade/page.py"
         <stock> <stock2> <stock_client> <quoratectl>)
     if(TARGET sqlite)
         quorate_program(sqlite_next servers/upgrade/sqlite_next.cpp LINK quorate::serve
@@ -158,39 +157,39 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(group_faults 1200 "${here}/servers/groups/faults.py" <group_server>)
     quorate_check(group_operation 1200 LONG "${here}/servers/groups/operation.py" <shard_server>
         <quoratectl>)
-    quorate_check(group_recovery 600 LONG "${here}/servers/groups/recovery.py" <shard_server>
+    quorate_check(group_recovery 600 "${here}/servers/groups/recovery.py" <shard_server>
         <quoratectl>)
     quorate_check(group_repair 900 LONG "${here}/servers/groups/repair.py" <shard_server>
         <quoratectl>)
-    quorate_check(group_leaders 600 LONG "${here}/servers/groups/leaders.py" <shard_server>
+    quorate_check(group_leaders 600 "${here}/servers/groups/leaders.py" <shard_server>
         <quoratectl>)
     quorate_program(group_client servers/groups/client.cpp LINK quorate::client)
-    quorate_check(group_catalog 900 LONG "${here}/servers/groups/catalog.py"
+    quorate_check(group_catalog 900 "${here}/servers/groups/catalog.py"
         <shard_server> <quoratectl> <group_client>)
     quorate_check(serve_groups 600 "${here}/servers/groups/served.py" <shard_server> <quoratectl>
         <inspect>)
     quorate_check(large_store 900 LONG "${here}/servers/groups/large_store.py"
         <large_store> <large_store_client> <quoratectl>)
-    quorate_check(group_small_states 600 LONG "${here}/servers/groups/small_states.py"
+    quorate_check(group_small_states 600 "${here}/servers/groups/small_states.py"
         <group_server>)
 
     quorate_check(locks 600 "${here}/servers/locks/run" <locks> <locks_elect> <preloaded>)
     quorate_check(witness 600 "${here}/servers/witness/run"
         <quorate_witness> <stock> <stock_client> <quoratectl> <kv>)
     foreach(kind kubernetes compose)
-        quorate_check(deployment_${kind} 600 LONG "${here}/servers/deployment/run" ${kind} <stock>
+        quorate_check(deployment_${kind} 600 "${here}/servers/deployment/run" ${kind} <stock>
             <quoratectl>)
     endforeach()
-    quorate_check(autopilot 600 LONG "${here}/servers/autopilot/run" <stock> <kv> <quorate_witness>
+    quorate_check(autopilot 600 "${here}/servers/autopilot/run" <stock> <kv> <quorate_witness>
         <quoratectl>)
 
     quorate_program(apple_calls platforms/apple_calls.cpp WITHOUT_BASE)
-    quorate_check(apple_calls 30 <apple_calls>)
+    quorate_check(apple_calls 30 LONG <apple_calls>)
 endif()
 
 # The examples, and what the manual shows of them.
 quorate_check(stock_http_optimized 900 LONG "${here}/servers/stock/run" <stock> <quoratectl>)
-quorate_check(check_history 60 "${here}/cli/check_history/run" <check_history>)
+quorate_check(check_history 60 LONG "${here}/cli/check_history/run" <check_history>)
 quorate_check(inspect 60 "${here}/cli/inspect/run" <inspect>)
 quorate_check(live_counter 300 "${here}/servers/live_counter/run" <live_counter> <quoratectl>)
 quorate_check(quoratectl 120 "${here}/cli/quoratectl/run" <quoratectl> <live_counter> <inspect>)
@@ -200,15 +199,15 @@ if(TARGET sqlite)
     quorate_suite(sqlite_machine 300 LONG servers/sqlite LINK SQLite::SQLite3)
 endif()
 quorate_check(tls_cluster 90 LONG "${here}/servers/tls_cluster/run" <tls_cluster>)
-quorate_check(backup 60 <backup> SAYS "after a mistaken write: -995\nrestored: 5")
-quorate_check(billing 60 <billing> SAYS "200 orders and 200 bills, no duplicates")
-quorate_check(grow 60 <grow> SAYS "node 3 is a voter, lags by [0-9]+\nadded 7: [^\n]*, now 12")
-quorate_check(own_quorum 60 <own_quorum> SAYS "now 5")
+quorate_check(backup 60 LONG <backup> SAYS "after a mistaken write: -995\nrestored: 5")
+quorate_check(billing 60 LONG <billing> SAYS "200 orders and 200 bills, no duplicates")
+quorate_check(grow 60 LONG <grow> SAYS "node 3 is a voter, lags by [0-9]+\nadded 7: [^\n]*, now 12")
+quorate_check(own_quorum 60 LONG <own_quorum> SAYS "now 5")
 quorate_check(shards 300 LONG <shards> SAYS
     "all 100 rows are there.*dropped the table.*all 125 rows")
 quorate_check(shard_catalog 120 LONG <shard_catalog> "${CMAKE_CURRENT_BINARY_DIR}/shard_catalog"
     SAYS "wrote to one of the groups 1-100")
-quorate_check(threads 120 <threads> SAYS "read back: 3 bytes and hello")
+quorate_check(threads 120 LONG <threads> SAYS "read back: 3 bytes and hello")
 quorate_check(counter_first 60 <counter> "${CMAKE_CURRENT_BINARY_DIR}/counter")
 quorate_check(counter_second 60 <counter> "${CMAKE_CURRENT_BINARY_DIR}/counter")
 if(TEST counter_second)  # the second run opens the data of the first
@@ -221,20 +220,20 @@ include(released/tests.cmake)
 quorate_stage(optimized)
 quorate_suite(simulation 1800 sim EXCEPT ${elsewhere} ${simulating} LINK quorate_sim)
 quorate_suite(crash 600 library/crash EXCEPT ${elsewhere} OPTIMIZED)
-quorate_suite(cores 300 protocol/cores OPTIMIZED)
+quorate_suite(cores 300 LONG protocol/cores OPTIMIZED)
 quorate_check(conformance 120 LONG <conformance> SAYS "state machine: problems found
  +load: a loaded machine must behave like one that applied every command\nclock: no problems")
 if(QUORATE_SANITIZE)  # a seed takes ten times as long
-    quorate_check(traces 900 "${here}/tools/traces.sh" <simulate> ENVIRONMENT QUORATE_TRACES=8)
+    quorate_check(traces 900 LONG "${here}/tools/traces.sh" <simulate> ENVIRONMENT QUORATE_TRACES=8)
     quorate_check(own_machine 900 LONG <own_machine> 1)
     quorate_check(simulate_fleet 900 LONG <simulate> --fleet --run 1)
 else()
     quorate_suite(exhaustive 1500 LONG protocol/exhaustive OPTIMIZED STARTS scripts)
-    quorate_check(traces 500 "${here}/tools/traces.sh" <simulate>)
+    quorate_check(traces 500 LONG "${here}/tools/traces.sh" <simulate>)
     quorate_check(own_machine 500 LONG <own_machine>)
     quorate_check(simulate 500 LONG <simulate> --seeds 300)
     quorate_check(simulate_sessions 500 LONG <simulate> --seeds 200 --sessions)
-    quorate_check(simulate_witnesses 500 <simulate> --seeds 40 --sessions --witnesses)
+    quorate_check(simulate_witnesses 500 LONG <simulate> --seeds 40 --sessions --witnesses)
     quorate_check(simulate_fleet 500 LONG <simulate> --first 101 --seeds 12 --fleet)
 endif()
 if(LINUX AND NOT QUORATE_SANITIZE)
@@ -242,6 +241,18 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     list(REMOVE_ITEM boost ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES})
     quorate_check(embedding 1400 LONG "${here}/compile/embedding/run" "${CMAKE_CXX_COMPILER}"
         ENVIRONMENT "CPLUS_INCLUDE_PATH=${boost}")
+endif()
+
+# --- test/run --rest: the node under sanitizers ---------------------------------------------------
+# The tests of threads, and for ASan also those in which operations or buffers outlive their owners.
+# As one unit, they cost less than a sanitized base alone.
+if(QUORATE_SANITIZE AND NOT QUORATE_PRECOMPILE)
+    quorate_stage(sanitized)
+    set(lifetimes endings outcomes restore snapshots watching)
+    list(TRANSFORM lifetimes REPLACE .+ "library/node/\\0.cpp")
+    list(APPEND threaded_node support/boost_json.cpp)
+    quorate_suite(sanitized_node 600 ${lifetimes} ${threaded_node} TSAN ${threaded_node})
+    set_target_properties(sanitized_node PROPERTIES UNITY_BUILD_MODE BATCH UNITY_BUILD_BATCH_SIZE 0)
 endif()
 
 # --- programs that scripts and long parts build ---------------------------------------------------

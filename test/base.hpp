@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // The precompiled header of the examples and tests (programs.cmake). It hides missing includes, so
-// CI also compiles every program with g++, whose base has none of quorate's headers.
+// a long part compiles every program with g++, whose base has none of quorate's headers.
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>

@@ -71,12 +71,7 @@ if(QUORATE_PRECOMPILE)
         target_compile_definitions(quorate_flags INTERFACE
             BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_DISABLE_BOOST_DATE_TIME)
         target_link_libraries(quorate_base INTERFACE ${json})
-        if(QUORATE_SANITIZE)  # CI sanitizes only the node and its ports, which halves the base
-            target_precompile_headers(quorate_base PRIVATE <quorate.hpp> <quorate/admin_server.hpp>
-                <quorate/server.hpp> <quorate/service/src.hpp> <quorate/src.hpp>)
-        else()
-            target_compile_definitions(quorate_base PRIVATE QUORATE_BASE_HAS_CODE)
-        endif()
+        target_compile_definitions(quorate_base PRIVATE QUORATE_BASE_HAS_CODE)
         target_compile_options(quorate_base PRIVATE
             -fpch-codegen "SHELL:-Xclang -building-pch-with-obj" -ffunction-sections)
         # Some unused functions of Boost call functions that are defined nowhere.

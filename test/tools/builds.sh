@@ -44,6 +44,8 @@ configure() { # configure BUILD
         options=("${base[@]}" "$servers/demo/bin" -DCMAKE_CXX_FLAGS=-Wimplicit-fallthrough) ;;
     clang-asan-ubsan) options=("${base[@]}" "$asan") ;;
     clang-tsan) options=("${base[@]}" -DQUORATE_SANITIZE=thread) ;;
+    clang-node-asan) options=("${clang[@]}" "$asan") ;;
+    clang-node-tsan) options=("${clang[@]}" -DQUORATE_SANITIZE=thread) ;;
     mutants) options=("${clang[@]}" -DQUORATE_MUTANTS=ON) ;;
     demo | gcc-release) options=(--preset "${1#gcc-}") ;;
     gcc) options=("${debug[@]}" -DQUORATE_PRECOMPILE=ON "$servers/gcc-release/bin" "$gcc") ;;

@@ -68,6 +68,7 @@ has_one_vtable() {
 follows_spec() { "$1" "$2" "$3" | python3 -B test/spec/check_trace.py "${@:4}"; }
 
 rest() {
+    local build
     install_compilers
     packages_install lint || exit 1
     install_for_servers
@@ -76,8 +77,11 @@ rest() {
     check_code
     built demo demo_servers && tested clang rest
     tested demo optimized
-    tested clang-asan-ubsan node_tests
-    tested clang-tsan node_tests
+    check side_by_side compile clang-node-asan sanitized -- compile clang-node-tsan sanitized &&
+        for build in clang-node-{a,t}san; do
+            test_stages "$build" sanitized
+            check has_engines 3 "$build" sanitized
+        done
     built clang spec_cores && check follows_spec build/clang/bin/spec_cores 1 100
     finish
     check has_one_vtable build/demo/bin/kv

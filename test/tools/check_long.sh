@@ -55,7 +55,7 @@ run_budgets() { # 10: the compile budgets of all headers and of a service's firs
 # === install: CMake, packaging/ and doc/vendoring.md
 
 run_install_quick() { # 5: most methods with a small program, and their error messages
-    check test/install/run
+    check side_by_side test/install/run -- test/install/run "One header"
 }
 run_install_bare() { # 30: every method on a bare Debian; needs root
     check packages_install ways && check test/install/run --bare
@@ -315,9 +315,10 @@ run_arm64() { # 40: builds programs for Linux on arm64, and runs them under qemu
 
 # === bench: speed
 
-run_bench() { # 30: the benchmarks build, and deadlines meet their targets
+run_bench() { # 30: the benchmarks build, and watches and deadlines meet their targets
     install_optional peers
     built gcc bench
+    built demo stock bench_keyed_stock && check test/bench/watches.py $demo
     local etcd=$PWD/build/bench/etcd
     etcd_install "$etcd" || { skip etcd "micromamba cannot install it" && etcd=; }
     built demo bench_deadlines locks &&
