@@ -18,7 +18,7 @@ packages_of() { # packages_of GROUP...
     lint) echo clang-tidy-22 shellcheck python3-pip libsqlite3-dev ;;
     book) echo python3-sphinx python3-myst-parser furo ;; # for doc/build
     python) echo python3 python3-pip python3-redis python3-yaml ;;
-    clients) echo libhiredis-dev ;;
+    clients) echo libhiredis-dev nodejs node-redis ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
     sqlite) echo libsqlite3-dev ;;
     stores) echo librocksdb-dev ;;
@@ -47,6 +47,7 @@ package_present() {
     redis-tools) command -v redis-cli >/dev/null && command -v redis-benchmark >/dev/null ;;
     iproute2) command -v ip >/dev/null && command -v tc >/dev/null ;;
     systemd) command -v systemd-analyze >/dev/null ;;
+    nodejs) command -v node >/dev/null ;;
     golang-go) command -v go >/dev/null ;;
     clang-16) command -v clang++-16 >/dev/null ;;
     lld-16) command -v ld.lld-16 >/dev/null ;;
