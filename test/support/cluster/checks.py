@@ -43,6 +43,8 @@ def skip_all(why: str) -> NoReturn:
 def run_unittests(arguments: list[str]) -> NoReturn:
     """Runs the test cases of the script, and reports those that are skipped."""
     result = unittest.main(argv=[sys.argv[0], *arguments], exit=False).result
+    if not result.testsRun and not result.skipped:
+        sys.exit(f"no test ran with the arguments {arguments}")
     for case, why in result.skipped:
         skip(f"{case.id()}: {why}")
     sys.exit(0 if result.wasSuccessful() else 1)
