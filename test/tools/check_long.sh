@@ -52,7 +52,7 @@ run_budgets() { # 10: the compile budgets of all headers and of a service's firs
     check test/compile/budget/run --programs
 }
 
-# === install: CMake, packaging/ and doc/vendoring.md
+# === install: CMake, package managers and doc/vendoring.md
 
 run_install_quick() { # 5: most methods with a small program, and their error messages
     check side_by_side test/install/run -- test/install/run "One header"
@@ -118,7 +118,7 @@ run_server_tests() { # 15: the tests of servers, hosts and examples that CI leav
     install_for_all_stages
     built demo servers && tested clang rest_long
 }
-run_operations() { # 5: metrics and alerts, the status page, and the deployment files
+run_operations() { # 5: metrics and alerts, the status page, and the files for Docker and Kubernetes
     install_optional browser python
     check test/servers/deployment/validate
     built demo servers && built clang live_counter || return

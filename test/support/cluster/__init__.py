@@ -24,6 +24,8 @@ another folder:
 
     ln -s ../../support/cluster test/servers/NAME/
 
+faults.py and relay.py have the faults, and test/servers/faults/run shows how to use each.
+
 Ports stay reserved until the script ends. Its processes, mounts and temporary folders end with it,
 also if it is killed. Every failed check raises AssertionError."""
 from .checks import PATIENCE, expect, run_unittests, skip, skip_all, until

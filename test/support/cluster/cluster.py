@@ -33,7 +33,7 @@ class Cluster(contextlib.ExitStack):
                  parent: str | None = None) -> None:
         super().__init__()
         self.binary, self.flags, self.program = os.path.abspath(binary), list(flags), program
-        self.quoratectl, self.patience = os.path.abspath(quoratectl), patience
+        self.quoratectl, self.patience = quoratectl and os.path.abspath(quoratectl), patience
         self.folder = folder or temporary_folder(parent)
         self.folder.mkdir(parents=True, exist_ok=True)
         if not folder:
@@ -136,6 +136,7 @@ class Cluster(contextlib.ExitStack):
 
     def try_ctl(self, *words: object, at: Iterable[int] = ()) -> subprocess.CompletedProcess[str]:
         """Runs quoratectl in the cluster's folder. By default, it asks the running servers."""
+        assert self.quoratectl, "pass quoratectl= to Cluster"
         addresses = self.at(*(at or [server.id for server in self.running()]))
         return execute(self.quoratectl, "--at", addresses, *words, cwd=self.folder,
                        seconds=3 * self.patience)

@@ -65,14 +65,15 @@ def isolate() -> bool:
 
 
 @contextlib.contextmanager
-def blocked_port(address: str) -> Iterator[None]:
-    """A one-way partition, as by a wrong firewall rule: drops the packets to this port, while its
-    server can still connect to others."""
+def blocked_port(server: Server) -> Iterator[None]:
+    """A one-way partition, as by a wrong firewall rule: drops the packets to the server's peer
+    port, while it can still connect to others."""
     assert is_isolated(), "call isolate() first"
     if run("ip", "rule", "list").startswith("0:"):  # this rule would deliver the packets first
         run(*"ip rule add pref 100 lookup local".split())
         run(*"ip rule del pref 0".split())
-    rule = f"pref 10 ipproto tcp dport {endpoint(address)[1]} blackhole".split()
+    port = endpoint(server.advertised or server.peer)[1]
+    rule = f"pref 10 ipproto tcp dport {port} blackhole".split()
     run("ip", "rule", "add", *rule)
     try:
         yield
@@ -99,6 +100,7 @@ class SmallDisk:
         filler = self.path / "filler"
         with filler.open("wb") as file:
             size = shutil.disk_usage(self.path).free - (free_mib << 20)
+            assert size > 0, f"the disk already has less than {free_mib} MiB free"
             os.posix_fallocate(file.fileno(), 0, size)
         try:
             yield
