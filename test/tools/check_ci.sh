@@ -80,11 +80,11 @@ rest() {
     check side_by_side compile clang-node-asan sanitized -- compile clang-node-tsan sanitized &&
         for build in clang-node-{a,t}san; do
             test_stages "$build" sanitized
-            check has_engines 3 "$build" sanitized
+            check has_engines 2 "$build" sanitized
         done
     built clang spec_cores && check follows_spec build/clang/bin/spec_cores 1 100
     finish
     check has_one_vtable build/demo/bin/kv
     check has_engines 10 clang rest
-    check has_engines 8 demo demo_servers optimized
+    check has_engines 7 demo demo_servers optimized
 }

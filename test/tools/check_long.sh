@@ -22,7 +22,7 @@ install_for_all_stages() {
 run_quick() { # 10: test/run
     tests
 }
-run_rest() { # 30: test/run --rest
+run_rest() { # 40: test/run --rest
     rest
 }
 run_demo() { # 1: example/demo
