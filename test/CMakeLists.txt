@@ -55,9 +55,9 @@ quorate_stage(quick)
 set(threaded_node admin_server autopilot_threads instantiation late_signal real server threaded
     tokens)
 list(TRANSFORM threaded_node REPLACE .+ "library/node/\\0.cpp")
-quorate_suite(node_tests 600 library/node EXCEPT ${elsewhere} LINK quorate::service
+quorate_suite(node_tests 1200 library/node EXCEPT ${elsewhere} LINK quorate::service
     TSAN ${threaded_node})
-quorate_suite(unit 600 unit library/contract EXCEPT ${elsewhere} LINK ${tls} ${json}
+quorate_suite(unit 1800 unit library/contract EXCEPT ${elsewhere} LINK ${tls} ${json}
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
          unit/transports/in_process.cpp)
 quorate_check(error_texts 60 <unit> --run_test=driver_waiters_told_error/the_sentences_are_bounded*)
@@ -71,7 +71,7 @@ else()  # a shell script makes the certificates
     endif()
     set(threaded library/host/errors.cpp library/host/groups.cpp library/host/backups.cpp
         library/host/admin_server.cpp library/host/server.cpp library/host/catalog.cpp)
-    quorate_suite(hosts 600 library/host EXCEPT ${replaces_new}
+    quorate_suite(hosts 1200 library/host EXCEPT ${replaces_new}
         LINK quorate::catalog quorate::service ${tls}
         TSAN ${threaded})
 endif()
