@@ -89,6 +89,15 @@ public:
             bytes -= size;
         }
     }
+    /// A filler that holds the header of a durability mark. Recovery finds that header wherever it
+    /// is (`search_tail`), as do earlier releases. Takes `embedded_mark_size` bytes.
+    void add_embedded_mark(stream_position durable, std::uint32_t seed) {
+        batch_header mark{.position = durable, .durable = durable};
+        std::array<std::byte, batch_header_size> bytes{};
+        encode_batch(mark, seed, bytes.data());
+        begin_section({record_kind::filler, bytes.size()});
+        add_fixed(bytes);
+    }
     void add(compaction const& c) { add_base(record_kind::compact_to, c.to); }
     void add(log_reset const& r) { add_base(record_kind::reset_to, r.to); }
     void add(cluster_id const& c) { record(record_kind::bind_cluster, {c.high, c.low}); }

@@ -377,9 +377,9 @@ bool disk_log<Files>::write_directly(std::span<staged_record const> records, int
 /// Only entries overlap a sync, so nothing else of the log's state is ahead of it. A small batch
 /// waits, because it is not padded and would keep the next one from overlapping.
 ///
-/// The format lets a batch say only that all before it is durable, or repeat the previous batch. So
-/// recovery cannot detect damage within a chain of overlapping batches, and the chain is no larger
-/// than one batch may be (rule: damage-is-no-torn-tail).
+/// A batch's header can only say that all before it is durable, or repeat the previous header. So
+/// an embedded mark has the true position (rule: damage-is-no-torn-tail). Recovery copies a whole
+/// chain of overlapping batches, which is therefore no larger than one batch may be.
 template <class Files>
 bool disk_log<Files>::submit_next(std::span<staged_record const> records, int signal) {
     if (failed_ || !direct_.ask_for_next()) return false;
@@ -390,9 +390,12 @@ bool disk_log<Files>::submit_next(std::span<staged_record const> records, int si
         if (run) bytes += section_header_size + run->bytes.size();
         if (!run || batch_bytes_max <= end_.at - chain_begin + bytes) return false;
     }
-    if (!direct_.should_pad(bytes) || !direct_.has_room_for_next(writer_, bytes)) return false;
+    if (!direct_.should_pad(bytes) ||
+        !direct_.has_room_for_next(writer_, bytes + embedded_mark_size))
+        return false;
     early_next_ = {end_.at, chain_begin, records.size()};
     builder_.clear();
+    if (chain_begin < durable_.end) builder_.add_embedded_mark(durable_.end, seed_);
     for (auto const& record : records) take(std::get<entry_run>(record));
     pad_batch(0);
     auto h = next_header();

@@ -57,11 +57,11 @@ public:
         file(int descriptor, std::string path) : descriptor_{descriptor}, path_{std::move(path)} {}
         file(file&& other) noexcept
             : descriptor_{std::exchange(other.descriptor_, -1)},
-              direct_descriptor_{std::exchange(other.direct_descriptor_, -1)},
+              direct_{std::exchange(other.direct_, {})},
               path_{std::move(other.path_)} {}
         file& operator=(file&& other) noexcept {
             std::swap(descriptor_, other.descriptor_);
-            std::swap(direct_descriptor_, other.direct_descriptor_);
+            std::swap(direct_, other.direct_);
             std::swap(path_, other.path_);
             return *this;
         }
@@ -69,7 +69,8 @@ public:
         // lost.
         ~file() {
             if (descriptor_ >= 0) ::close(descriptor_);
-            if (direct_descriptor_ >= 0) ::close(direct_descriptor_);
+            for (auto const& each : direct_)
+                if (each.writer) ::close(each.descriptor);
         }
         int descriptor() const { return descriptor_; }
         std::string const& path() const { return path_; }
@@ -78,9 +79,17 @@ public:
     private:
         friend posix_files;
 
+        /// The same file, opened with O_DIRECT and O_DSYNC for one `direct_writer`. Linux reports a
+        /// failed writeback once for each opening. Through a shared one, the second of two writes
+        /// could take the first one's error, and the first would count as durable
+        /// (rule: confirmed-or-synced).
+        struct direct_opening {
+            void const* writer;  ///< null if this is unused
+            int descriptor;
+        };
+
         int descriptor_ = -1;
-        int direct_descriptor_ =
-            -1;  ///< the same file with O_DIRECT and O_DSYNC, once it is needed
+        std::array<direct_opening, 2> direct_{};
         std::string path_;
     };
 #ifdef __linux__
@@ -155,11 +164,12 @@ public:
     void release_lock() { queue_.release_lock(); }
     /// The file leaves the cache here at once, so that each write need not evict its own pages.
     bool prepare(file& f) {
-        return (f.direct_descriptor_ >= 0 || open_direct(f)) && queue_.open(lock_) &&
+        return (opening_of(f, this) || open_direct(f)) && queue_.open(lock_) &&
                ::posix_fadvise(f.descriptor(), 0, 0, POSIX_FADV_DONTNEED) == 0;
     }
     bool submit(file& f, std::uint64_t offset, bytes_view blocks, int signal) {
-        return queue_.submit(f.direct_descriptor_, offset, blocks, signal);
+        auto const* const own = opening_of(f, this);
+        return own && queue_.submit(own->descriptor, offset, blocks, signal);
     }
     bool has_ended() const { return queue_.has_ended(); }
     failure collect(file& f, std::size_t& written) {
@@ -175,6 +185,12 @@ public:
     }
 
 private:
+    /// Null if the file has none for this writer.
+    static file::direct_opening* opening_of(file& f, direct_writer const* writer) {
+        for (auto& each : f.direct_)
+            if (each.writer == writer) return &each;
+        return nullptr;
+    }
     /// Other file systems, FUSE for one, may complete a direct write without syncing it.
     static bool syncs_direct_writes(int descriptor) {
         constexpr std::uint32_t ext4 = 0xEF53;
@@ -185,10 +201,11 @@ private:
         auto const type = static_cast<std::uint32_t>(found.f_type);
         return type == ext4 || type == xfs || type == btrfs;
     }
-    /// Opens the second descriptor, if the system proves that writes to it are durable
+    /// Opens this writer's descriptor, if the system proves that writes to it are durable
     /// (rule: durability-is-proven). O_DSYNC cannot be added to a descriptor that is open.
     bool open_direct(file& f) {
-        if (!syncs_direct_writes(f.descriptor()) || !queue_.open(lock_)) return false;
+        auto* const unused = opening_of(f, nullptr);
+        if (!unused || !syncs_direct_writes(f.descriptor()) || !queue_.open(lock_)) return false;
         file direct;
         struct ::stat first {};
         struct ::stat second {};
@@ -200,7 +217,7 @@ private:
         if (::fcntl(direct.descriptor(), F_SETFL, O_DIRECT) != 0 ||
             !queue_.reads_flags(direct.descriptor()))
             return false;
-        std::swap(f.direct_descriptor_, direct.descriptor_);
+        *unused = {this, std::exchange(direct.descriptor_, -1)};
         return true;
     }
 

@@ -120,10 +120,11 @@ enum class record_kind : std::uint32_t {
     configuration = 7,
     compact_to = 8,
     reset_to = 9,
-    filler = 10,  ///< zeros, so that what follows stands on another page of the file
+    filler = 10,  ///< zeros that move what follows to another page, or an embedded mark
 };
 
 inline constexpr std::size_t section_header_size = 16;
+inline constexpr std::size_t embedded_mark_size = section_header_size + batch_header_size;
 
 /// In bytes. A medium that fails loses at least so much at once, from a multiple of it on. A system
 /// may write more at once (log_stores/files.hpp).

@@ -179,6 +179,28 @@ BOOST_FIXTURE_TEST_CASE(a_second_write_without_the_first_is_a_torn_tail, overlap
         BOOST_TEST(recover([&](std::size_t i) { return i != lost; }) < before + 2);
 }
 
+// (rule: damage-is-no-torn-tail)
+BOOST_FIXTURE_TEST_CASE(damage_in_a_chain_is_a_torn_tail_only_in_its_last_two_writes,
+                        overlapping_log) {
+    auto const first = last + 1;
+    for (int i = 0; i < 6; ++i) BOOST_REQUIRE(step(large));
+    BOOST_REQUIRE(overlaps == 6 && end_sync());
+    for (auto damaged = first; damaged <= last; ++damaged) {
+        auto after = disk.clone();
+        after.kill();
+        auto const run = make_run(1, damaged, 1, large);
+        for (auto const& path : after.paths())
+            if (auto const found = std::ranges::search(after.bytes(path), run.bytes.view()))
+                after.find(path)->damage(
+                    static_cast<std::size_t>(found.begin() - after.bytes(path).begin()) + 100);
+        log_type again{{.directory = "d", .files = crash_files{after}}};
+        auto const [found, bad] = again.open(wal_test::open_it);
+        BOOST_TEST_INFO_SCOPE("entry " << damaged << " of " << last << ": " << bad.text);
+        if (damaged + 2 <= last) BOOST_TEST((bad.code == errc::store_corrupt));
+        else BOOST_TEST(found.last.value == damaged - 1);
+    }
+}
+
 // (rule: overlapping-writes-share-no-block)
 BOOST_FIXTURE_TEST_CASE(nothing_overlaps_a_write_that_ends_inside_a_block, overlapping_log) {
     append(100);

@@ -190,6 +190,21 @@ BOOST_FIXTURE_TEST_CASE(both_the_descriptor_and_the_write_ask_for_a_sync, direct
     BOOST_TEST((request->flags & IOSQE_ASYNC) != 0);
 }
 
+// Linux reports a failed writeback once for each opening of a file (rule: confirmed-or-synced).
+BOOST_AUTO_TEST_CASE(two_writers_of_a_file_share_no_opening) {
+    wal_test::temporary_directory const directory;
+    log_stores::posix_files files;
+    log_stores::posix_files::direct_writer first{files};
+    log_stores::posix_files::direct_writer second{files};
+    owned_file file;
+    BOOST_REQUIRE(!files.open(directory.path() + "/both", log_stores::file_mode::create, file));
+    BOOST_REQUIRE(first.prepare(file));
+    int const opened = descriptor_of("/both", O_DIRECT);
+    BOOST_REQUIRE(first.prepare(file) && second.prepare(file));
+    disable(opened);
+    BOOST_TEST(descriptor_of("/both", O_DIRECT | O_DSYNC) != opened);
+}
+
 // (rule: durability-is-proven)
 BOOST_AUTO_TEST_CASE(no_direct_write_is_prepared_unless_the_probe_succeeds) {
     wal_test::temporary_directory const directory;
