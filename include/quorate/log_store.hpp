@@ -77,6 +77,9 @@ struct recovered_log {
     std::uint64_t bytes = 0;  ///< of the disk that the log takes behind its base; 0: not known
     /// One line for the operator, such as that a torn tail was cut; mostly empty.
     std::string note;
+    /// An entry that the node knew to be committed, at most `last`; none if the store does not keep
+    /// that (`commit_keeper`), or has lost it.
+    log_index commit{};
 };
 
 /// May `open` make a store?
@@ -247,6 +250,28 @@ concept bounded_log = requires(S const& s) {
     { s.quota() } -> std::same_as<log_quota>;
 };
 
+/// A store may keep the commit index, and report it in `recovered_log::commit`. A restarted node
+/// then stops rather than truncate committed entries (rule: committed-entries-stay).
+///
+/// `save_commit` is called on the strand while no blocking call runs, with an entry that is durable
+/// and committed. It must not make `staged()` true: the store writes the index with its next sync,
+/// even if nothing is staged, or in `close`. A crash may leave an earlier index, or none.
+template <class S>
+concept commit_keeper = requires(S& s, log_index i) {
+    { s.save_commit(i) } -> std::same_as<void>;
+};
+
+/// A commit index in 32 bits, relative to the log's last entry. 0 means that it is not known.
+/// Precondition: commit <= last.
+constexpr std::uint32_t pack_commit(log_index commit, log_index last) {
+    auto const distance = last.value - commit.value;
+    return commit && distance < ~std::uint32_t{0} ? static_cast<std::uint32_t>(distance) + 1 : 0;
+}
+/// The inverse of `pack_commit`. Any other number gives none.
+constexpr log_index unpack_commit(std::uint32_t packed, log_index last) {
+    return {packed == 0 || last.value < packed ? 0 : last.value - (packed - 1)};
+}
+
 /// Warns of optional members that a node would not use. A store whose `submitter` or `sharer` is
 /// another type has declined that refinement.
 template <class S>
@@ -292,6 +317,10 @@ constexpr void warn_of_ignored_store_members() {
         QUORATE_WARN_IF_PUBLIC(S, free_space,
                                "log_store: free_space is ignored; it must be public "
                                "std::optional<disk_space> free_space()");
+    if constexpr (!commit_keeper<S>)
+        QUORATE_WARN_IF_PUBLIC(S, save_commit,
+                               "log_store: save_commit is ignored; it must be public void "
+                               "save_commit(log_index)");
     if constexpr (!bounded_log<S>)
         QUORATE_WARN_IF_PUBLIC(S, quota,
                                "log_store: quota is ignored; it must be public log_quota quota() "

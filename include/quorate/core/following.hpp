@@ -184,14 +184,14 @@ void on_append(state<Rules>& s, message const& m, messages::append const& a,
     }
     bool const agrees = a.prev.index < s.log.base().index || s.log.holds(a.prev);
     if (!agrees) {
-        if (a.prev.index <= s.commit)
+        if (a.prev.index <= s.known_commit())
             out.stop({contradiction::kind::committed_entry, m.from, a.prev.index});
         else reject_append(s, m, a, out);
         return;
     }
     auto const last = a.prev.index + a.count;
     auto const from = first_missing(s, a, entries);
-    if (from <= s.commit && from <= last)
+    if (from <= s.known_commit() && from <= last)
         return out.stop({contradiction::kind::committed_entry, m.from, from});  // (Z15)
     if (from <= last) {
         // A leader that hands over appends nothing, so it has given up.

@@ -65,7 +65,7 @@ void on(state<Rules>& s, message const& m, messages::snapshot_offer const& offer
         return;
     }
     auto const own = s.log.term_at(at.index);
-    if (at.index <= s.commit && own && own != at.term)
+    if (at.index <= s.known_commit() && own && own != at.term)
         return out.stop({contradiction::kind::committed_entry, m.from, at.index});  // (Z49)
     if (at.index <= s.commit || own == at.term) {
         follow_commit(s, at.index, at.index);

@@ -65,6 +65,8 @@ struct start_state {
     /// The last entry that a machine which keeps its state itself has applied; none: that of the
     /// snapshot.
     log_index held{};
+    /// An entry that an earlier run knew to be committed; none if the log does not keep that.
+    log_index commit{};
 
     log_index applied() const { return held ? held : std::max(base.index, snapshot.at.index); }
 };
@@ -100,6 +102,7 @@ public:
         s_.snapshot = from.snapshot;
         s_.applied = from.applied();
         s_.commit = std::max({from.base.index, from.snapshot.at.index, s_.applied});
+        s_.stored_commit = std::min(from.commit, from.last);
         s_.stored = {from.last, {{}, from.last}};
         s_.random = seed;
         s_.now = now;

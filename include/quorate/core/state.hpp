@@ -3,6 +3,7 @@
 #ifndef QUORATE_CORE_STATE_HPP
 #define QUORATE_CORE_STATE_HPP
 
+#include <algorithm>
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
@@ -229,6 +230,9 @@ struct state {
     log_index joined;
     log_index commit;   ///< base <= commit <= last; never falls
     stored_log stored;  ///< how much of the log is durable here
+    /// The commit index of an earlier run. It only protects entries; they are applied when a leader
+    /// has confirmed them (rule: committed-entries-stay).
+    log_index stored_commit;
     /// The newest snapshot of this node, if any; base <= its index <= commit. A leader offers it.
     snapshot_id snapshot;
     on_demand<incoming_snapshot> incoming;
@@ -261,6 +265,8 @@ struct state {
     friend bool operator==(state const&, state const&) = default;
 
     term current_term() const { return ballot.term; }
+    /// No correct leader has another entry at this index, or before it.
+    log_index known_commit() const { return std::max(commit, stored_commit); }
     /// The node follows as a follower, or in a pre-vote that its leader wanted; null otherwise.
     follower const* following() const {
         if (auto const* f = std::get_if<follower>(&office)) return f;

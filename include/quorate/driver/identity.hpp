@@ -125,7 +125,8 @@ public:
             .last = log.last,
             .terms = std::move(log.terms),
             .configurations = decode_configurations<Rules>(log.configurations, bad),
-            .joined = log.joined};
+            .joined = log.joined,
+            .commit = log.commit};
         auto const level =
             from.configurations.empty() ? 0 : from.configurations.back().value.era.level;
         if (!levels::supports(level_most_, level) && !is_witness(self_.store) && !bad)

@@ -436,6 +436,7 @@ private:
     template <class Engine>
     bool use_disk([[maybe_unused]] Engine& engine) {
         bool used = false;
+        if (pump_.works()) disk_.note_commit(pump_.raft()->stable_index());
         while (begin_disk()) {
             if constexpr (store_type::blocking) {
                 // A host's node would run a submitted job on the strand, where nothing may block.

@@ -123,6 +123,17 @@ public:
         staged_.binding = true;
     }
 
+    /// This entry is committed and durable. The store gets its index with the next sync, mark or
+    /// close (rule: committed-entries-stay).
+    void note_commit(log_index i) {
+        if constexpr (log_stores::commit_keeper<Store>) {
+            if (i <= commit_) return;
+            commit_ = i;
+            unmarked_ = true;
+            if constexpr (log_stores::log_sharer<Store>) save_commit();  // which has its own marks
+        }
+    }
+
     /// The node is idle for a while: asks for a sync in which the store leaves its durable mark
     /// behind what was synced last. Without that mark, damage of the last batch would be taken for
     /// a torn tail and cut (rule: damage-is-no-torn-tail; Z12).
@@ -167,6 +178,7 @@ public:
         call_->since = now;
         if (what_ == disk_call::open) open_wanted_ = false;
         if (what_ == disk_call::sync) begin_sync();
+        if (what_ == disk_call::close && !failed) save_commit();
         if (what_ == disk_call::maintain) staged_.maintained = true;
         return true;
     }
@@ -204,6 +216,7 @@ public:
     void submit_next(int signal, instant now) {
         assert(wants_overlap());
         auto& next = next_.get_or_make();
+        save_commit();
         if (!attempt([&] { return store_.submit_next_sync(signal); })) return;
         next = {std::exchange(staged_, {}), now};
         turns_.on_overlap();
@@ -300,7 +313,10 @@ public:
     disk_answer end(instant now) {
         assert(call_->what != disk_call::none);
         pause_ = {};
-        if (call_->what == disk_call::open) opening_.reset();
+        if (call_->what == disk_call::open) {
+            opening_.reset();
+            commit_ = call_->log.commit;
+        }
         if (call_->what == disk_call::close) closed_ = true;
         if (call_->what == disk_call::read)
             reads_->on_read(count_bytes(call_->runs), call_->since, now);
@@ -328,6 +344,10 @@ private:
     static constexpr duration quick_sync = std::chrono::milliseconds{10};
     static constexpr duration overlap_sync = std::chrono::microseconds{500};
 
+    void save_commit() {
+        if constexpr (log_stores::commit_keeper<Store>)
+            if (commit_) store_.save_commit(commit_);
+    }
     bool has_next() const { return next_ && next_->what.entries != 0; }
     template <class Call>
     bool attempt(Call call) {
@@ -366,6 +386,7 @@ private:
         if (is_early) call_->since = next_->since;
         unmarked_ = store_.staged();
         mark_wanted_ = false;
+        save_commit();
         store_.begin_sync();
     }
 
@@ -390,6 +411,7 @@ private:
 
     Store store_;
     std::uint64_t appended_bytes_ = 0;
+    log_index commit_;
     handed staged_;   ///< since the last sync began
     handed syncing_;  ///< what the sync in flight took
     core::on_demand<early_sync> next_;
@@ -398,7 +420,7 @@ private:
     core::on_demand<read_queue> reads_;
     turn_size turns_;
     disk_call what_ = disk_call::none;  ///< of `call_`
-    bool unmarked_ = false;             ///< something was synced since the last mark
+    bool unmarked_ = false;             ///< a sync or a commit came after the last mark
     bool mark_wanted_ = false;
     core::on_demand<disk_answer> call_;  ///< the one in flight, if any
     shortage_pause pause_;               ///< before that one is made again

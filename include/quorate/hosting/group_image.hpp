@@ -37,6 +37,7 @@ struct group_image {
     log_offset begun{};                              ///< where its newest complete image begins
     log_index newest{};          ///< the entry of the shared log with its newest change in this run
     bool is_new = false;         ///< it was created in this run
+    bool is_commit_new = false;  ///< the shared log does not have `log.commit()` yet
     std::uint32_t openings = 0;  ///< in this run; used by its node alone
 
     /// About the bytes that a state takes in the shared log.

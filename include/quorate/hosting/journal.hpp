@@ -156,6 +156,13 @@ public:
         change(image, r, [&] { image.log.reset_to(std::move(r.to)); });
         if (!image.state) last_base_ = next_;
     }
+    /// It becomes a record in the next `hand_over`, and is not one of `has_records`.
+    void save_commit(group_image& image, log_index i) {
+        if (i <= image.log.commit()) return;
+        image.log.save_commit(i);
+        if (!std::exchange(image.is_commit_new, true)) new_commits_.push_back(image.group);
+    }
+    bool has_new_commits() const { return !new_commits_.empty(); }
 
     /// The entry that has the newest record. It may still be open.
     log_index last() const { return records_.size() == 0 ? next_ - 1 : next_; }
@@ -171,6 +178,9 @@ public:
     /// groups (rule: cut-follows-images).
     template <class Store>
     void hand_over(Store& store) {
+        for (group_id const group : new_commits_)
+            if (auto const image = images_.find(group)) write_commit(*image);
+        new_commits_.clear();
         clean();
         if (catalog_.group && catalog_at_.entry < oldest_image().entry) save_catalog(catalog_);
         close_entry();
@@ -289,6 +299,11 @@ private:
             first = next(runs.back().last());
         }
     }
+    void write_commit(group_image& image) {
+        image.is_commit_new = false;
+        if (auto const packed = log_stores::pack_commit(image.log.commit(), image.log.last()))
+            write(image.group, records::commit{packed, image.log.joined()});
+    }
     void write_image(group_image& image) {
         auto found = image.log.contents();
         std::erase_if(found.configurations,
@@ -302,6 +317,7 @@ private:
         if (image.state) write(image.group, *image.state);
         write(image.group, records::reset{{found.base, std::move(found.configurations)}});
         write_entries(image, next(found.base.index));
+        write_commit(image);
         write(image.group, records::end{});
         if (auto const at = pending_.find(image.group); at != pending_.end())
             write(image.group, at->second);
@@ -343,6 +359,7 @@ private:
     cluster_id unbound_name_;  ///< to which the store is still to be bound
     image_list images_;
     std::map<group_id, pending_change> pending_;
+    std::vector<group_id> new_commits_;  ///< of the images with `is_commit_new`, or dropped ones
     records::catalog catalog_;
     log_offset catalog_at_{};  ///< of its newest record in this run; it is repeated before a cut
     writer records_;           ///< of the open entry

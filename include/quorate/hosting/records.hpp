@@ -68,6 +68,10 @@ struct gone {};
 struct joined {
     log_index at;
 };
+struct commit {
+    std::uint32_t packed = 0;  ///< see `pack_commit`; not 0
+    log_index joined;          ///< repeats the group's last `joined`
+};
 struct entries {
     log_index first;
     std::uint32_t count = 0;
@@ -94,7 +98,7 @@ struct catalog {
 struct record {
     group_id group;
     std::variant<start, begin, end, gone, ballot, joined, cluster_id, entries, truncate, compact,
-                 reset, state, pending_change, catalog>
+                 reset, state, pending_change, catalog, commit>
         content;
 };
 
@@ -132,6 +136,12 @@ inline void encode(writer& out, group_id group, ballot const& r) {
 inline void encode(writer& out, group_id group, joined r) {
     put_head(out, group, kind::joined);
     out.number(r.at);
+}
+/// Writes a `joined` with an index that no log reaches, and then the true one. Earlier releases
+/// keep only the second, so a host can return to them.
+inline void encode(writer& out, group_id group, commit r) {
+    encode(out, group, joined{{in_repair.value - r.packed}});
+    encode(out, group, joined{r.joined});
 }
 inline void encode(writer& out, group_id group, cluster_id const& r) {
     put_head(out, group, kind::cluster);
@@ -228,6 +238,18 @@ inline pending_change get_pending_change(reader& in, log_base const& base) {
     return r;
 }
 
+/// Reads the content of a `joined`, or the rest of the `commit` that begins like one.
+inline void get_joined(reader& in, record& out) {
+    auto const at = in.number<log_index>();
+    auto const packed = static_cast<std::uint32_t>(in_repair.value - at.value);
+    if (packed == 0 || packed != in_repair.value - at.value) {
+        out.content = joined{at};
+        return;
+    }
+    if (in.number<group_id>() != out.group || static_cast<kind>(in.u8()) != kind::joined) in.fail();
+    out.content = commit{packed, in.number<log_index>()};
+}
+
 /// Reads the next record. Total: it fails with store_version for a kind that a newer program may
 /// write, and with store_corrupt for anything else that is no record.
 inline failure decode(reader& in, record& out) {
@@ -245,7 +267,7 @@ inline failure decode(reader& in, record& out) {
         case kind::ballot:
             c = ballot{in.number<term>(), {in.number<node_id>(), in.uuid<incarnation>()}};
             break;
-        case kind::joined: c = joined{in.number<log_index>()}; break;
+        case kind::joined: get_joined(in, out); break;
         case kind::cluster: c = in.uuid<cluster_id>(); break;
         case kind::entries:
             c = entries{in.number<log_index>(), in.u32(), in.bytes(in.u32())};

@@ -145,6 +145,11 @@ private:
 
     static bool change(memory& log, ballot const& r) { return log.save_ballot(r), true; }
     static bool change(memory& log, records::joined r) { return log.save_joined(r.at), true; }
+    static bool change(memory& log, records::commit r) {
+        log.save_commit(log_stores::unpack_commit(r.packed, log.last()));
+        log.save_joined(r.joined);
+        return true;
+    }
     static bool change(memory& log, cluster_id const& r) { return log.bind_cluster(r), true; }
     static bool change(memory& log, records::entries const& r) {
         if (r.first != next(log.last()) || log.last() + r.count <= log.last()) return false;

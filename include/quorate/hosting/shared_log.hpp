@@ -318,6 +318,13 @@ private:
 
     node_id id() const { return id_; }
     std::uint64_t group_bytes_max() const { return settings_.group_bytes_max; }
+    /// The next sync stores it, or else one after `quiet_time`.
+    void save_commit(group_image& image, log_index i) {
+        if (!is_open_ || failed_) return;
+        bool const is_first = !journal_.has_new_commits();
+        journal_.save_commit(image, i);
+        if (is_first && mark_due_ == instant::max()) schedule();
+    }
     /// Calls the handler when this entry is durable or never will be. False if that is so now.
     template <class Handler>
     bool await(log_index entry, Handler handler) {
@@ -360,9 +367,12 @@ private:
                   "before you restart it"});
             schedule();
         }
-        bool const has_work = is_open_ && !failed_ &&
-                              (journal_.has_records() || (journal_.is_cleaning() && !is_closing()));
         bool const is_idle = disk_.call() == disk_call::none;
+        bool const has_commits = is_open_ && journal_.has_new_commits();
+        if (has_commits && is_idle) mark_due_ = std::min(mark_due_, now + quiet_time);
+        bool const has_work = is_open_ && !failed_ &&
+                              (journal_.has_records() || (journal_.is_cleaning() && !is_closing()) ||
+                               (has_commits && (mark_due_ <= now || is_closing())));
         if (has_work && is_idle) journal_.hand_over(disk_.store());
         if (is_closing() && !directories_.is_removing() && !space().is_measuring()) {
             bool const is_synced = is_idle && (failed_ || !disk_.store().staged());

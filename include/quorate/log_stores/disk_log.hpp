@@ -34,7 +34,7 @@
 namespace quorate::inline v1::log_stores {
 
 /// The blocking half of the write-ahead log: the stream on the disk. `wal` calls it on the disk's
-/// executor, but for `submit`, `submit_next` and `confirm`, and never twice at once. Invariant:
+/// executor, but for `submit`, `submit_next`, `confirm` and `save_commit`, and never twice at once. Invariant:
 /// once `sync` has failed, nothing is written any more, and every call gives that failure
 /// (rule: failed-sync-is-final; Z11).
 template <class Files>
@@ -60,8 +60,8 @@ public:
         if (f) release();
         return f;
     }
-    /// Makes the records durable, in order. Without any it writes the durable mark behind the last
-    /// batch, if that lacks one. After store_shortage the same call goes on where it stopped
+    /// Makes the records durable, in order. Without any it writes a durable mark, if the last batch
+    /// lacks one or the commit index has risen. After store_shortage the same call goes on where it stopped
     /// (rule: shortage-is-no-damage).
     failure sync(std::span<staged_record const> records);
     /// Begins the `sync` of these records as one direct write, without waiting. False if none was
@@ -71,6 +71,13 @@ public:
     /// Begins the direct write of the next sync while one is in flight. False if it did nothing.
     /// Otherwise these records must be those of the next `submit` or `sync`.
     bool submit_next(std::span<staged_record const> records, int signal);
+    /// The next batch or mark stores it. Precondition: no blocking call runs.
+    void save_commit(log_index i) {
+        i = std::min(i, image_.state.last.index);
+        if (i <= image_.commit) return;
+        image_.commit = i;
+        is_commit_new_ = true;
+    }
     bool has_write_ended() const { return direct_.has_ended(); }
     /// Waits for that write. True if the records are durable.
     bool confirm() {
@@ -125,10 +132,14 @@ private:
     failure flush();
     failure write_batch();
     batch_header next_header() const {
-        return {.position = end_.at, .durable = durable_.end, .previous = end_.previous};
+        return {.position = end_.at,
+                .durable = durable_.end,
+                .previous = end_.previous,
+                .commit = pack_commit(image_.commit, image_.state.last.index)};
     }
     void pass_batch(batch_header const& h) {
         end_ = {end_of(h), h.crc, image_.state};
+        is_commit_new_ = false;
         builder_.clear();
     }
     failure write_mark();
@@ -175,6 +186,7 @@ private:
     std::uint32_t seed_ = 0;
     std::size_t noted_ = 0;     // records of the sync under way that are written or in the builder
     bool needs_check_ = false;  // `submit` has left the direct write of this sync to `sync`
+    bool is_commit_new_ = false;  // no batch has `image_.commit` yet
     sync_path last_sync_ = sync_path::cache;
     failure failed_;
 };
@@ -316,7 +328,7 @@ template <class Files>
 failure disk_log<Files>::sync(std::span<staged_record const> records) {
     last_sync_ = sync_path::cache;
     [[maybe_unused]] bool const is_direct = std::exchange(needs_check_, false) && !records.empty();
-    if (failed_ || (records.empty() && durable_.is_last)) return failed_;
+    if (failed_ || (records.empty() && durable_.is_last && !is_commit_new_)) return failed_;
     if (confirm()) return {};
     if (!records.empty() && direct_.is_refused()) last_sync_ = sync_path::refused;
     auto const begin = end_.at;

@@ -149,6 +149,7 @@ struct log_image : log_outline {
     /// the log begins with the first entry.
     stream_position base_at;
     log_index missing;  ///< the entries up to here stood in segments that are gone
+    log_index commit;   ///< as in recovered_log
 
     /// Precondition: the stream begins in the middle.
     bool is_hollow() const { return base_at == stream_position{} || state.base.index < missing; }
@@ -165,6 +166,7 @@ struct log_image : log_outline {
         out.last = state.last.index;
         out.terms = terms;
         out.configurations = configurations;
+        out.commit = commit;
     }
 
     void append(entry_header const& e, log_place const& p) {
@@ -177,6 +179,7 @@ struct log_image : log_outline {
         if (last == state.base) index.clear();
         else index.truncate_after(last.index);
         missing = std::min(missing, last.index);
+        commit = std::min(commit, last.index);
         state.last = last;
     }
     /// `batch` has the record that says it.
@@ -191,6 +194,7 @@ struct log_image : log_outline {
         log_outline::reset_to(base);
         index.clear();
         missing = {};
+        commit = std::min(commit, base.at.index);
         state.base = state.last = base.at;
         base_at = batch;
     }

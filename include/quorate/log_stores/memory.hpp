@@ -3,6 +3,7 @@
 #ifndef QUORATE_LOG_STORES_MEMORY_HPP
 #define QUORATE_LOG_STORES_MEMORY_HPP
 
+#include <algorithm>
 #include <cassert>
 #include <cstdint>
 #include <limits>
@@ -54,6 +55,7 @@ public:
         if (i >= entries_.last()) return;
         entries_.truncate_after(i);
         outline_.truncate_after(i);
+        commit_ = std::min(commit_, i);
         staged_ = true;
     }
     void compact_to(log_base base) {
@@ -69,6 +71,7 @@ public:
         assert(base.is_lawful());
         entries_.reset(base.at.index, base.at.index);
         outline_.reset_to(base);
+        commit_ = std::min(commit_, base.at.index);
         base_ = base.at;
         staged_ = true;
     }
@@ -76,6 +79,7 @@ public:
         identity_.cluster = c;
         staged_ = true;
     }
+    void save_commit(log_index i) { commit_ = std::max(commit_, std::min(i, last())); }
 
     bool staged() const { return staged_; }
     void begin_sync() { staged_ = false; }
@@ -127,11 +131,14 @@ public:
                 .last = entries_.last(),
                 .terms = outline_.terms,
                 .configurations = outline_.configurations,
-                .note = {}};
+                .note = {},
+                .commit = commit_};
     }
     log_outline const& outline() const { return outline_; }
     log_id base() const { return base_; }
     log_index last() const { return entries_.last(); }
+    log_index joined() const { return joined_; }
+    log_index commit() const { return commit_; }
     /// Precondition: base().index <= i <= last().
     log_id id_at(log_index i) const { return outline_.id_at(i, base_); }
     /// The bytes of the entries in memory, which `bytes_max` bounds.
@@ -154,6 +161,7 @@ private:
     start_number start_;
     quorate::ballot ballot_;
     log_index joined_;
+    log_index commit_;
     log_id base_;
     memory_tail entries_{std::numeric_limits<std::uint64_t>::max()};
     log_outline outline_;

@@ -25,7 +25,7 @@
 ///
 ///     d7 01 7c a8 1d ca 8b 0a  30 10 00 00 00 00 00 00   magic, position 4144
 ///     30 10 00 00 00 00 00 00  63 00 00 00 00 00 00 00   durable 4144, size 99
-///     46 81 cc f7 0a 59 30 4c  00 00 00 00 6f 80 f5 9d   previous, body_crc, crc
+///     46 81 cc f7 0a 59 30 4c  00 00 00 00 6f 80 f5 9d   previous, body_crc, commit, crc
 ///     02 00 00 00 00 00 00 00  20 00 00 00 00 00 00 00   kind 2, size 32
 ///     01 00 00 00 00 00 00 00  01 00 00 00 00 00 00 00   term 1, node 1
 ///     11 11 11 11 11 11 11 11  22 22 22 22 22 22 22 22   store
@@ -97,6 +97,8 @@ struct batch_header {
     std::uint32_t previous = 0;
     std::uint32_t body_crc = 0;
     std::uint32_t crc = 0;  ///< of this header, continuing the seed of the store
+    /// `pack_commit` of the log after this batch. Earlier releases write 0, and ignore it.
+    std::uint32_t commit = 0;
     friend bool operator==(batch_header const&, batch_header const&) = default;
 
     stream_position body() const { return position + batch_header_size; }
@@ -198,7 +200,7 @@ inline void encode_batch(batch_header& h, std::uint32_t seed, std::byte* out) {
     store_little_u64(p + 24, h.bytes);
     store_little_u32(p + 32, h.previous);
     store_little_u32(p + 36, h.body_crc);
-    store_little_u32(p + 40, 0);
+    store_little_u32(p + 40, h.commit);
     h.crc = codecs::crc32c(seed, {out, batch_header_size - 4});
     store_little_u32(p + 44, h.crc);
 }
@@ -213,7 +215,7 @@ inline std::optional<batch_header> decode_batch(bytes_view bytes, std::uint32_t 
     h.bytes = in.u64();
     h.previous = in.u32();
     h.body_crc = in.u32();
-    static_cast<void>(in.u32());
+    h.commit = in.u32();
     h.crc = in.u32();
     if (!in.ok() || magic != batch_magic) return std::nullopt;
     if (codecs::crc32c(seed, bytes.first(batch_header_size - 4)) != h.crc) return std::nullopt;

@@ -125,6 +125,7 @@ public:
                 end_.contradiction = true;
                 break;
             }
+            image_.commit = unpack_commit(h->commit, image_.state.last.index);
             end_.at = end_of(*h);
             end_.previous = h->crc;
         }

@@ -101,6 +101,12 @@ public:
         save_base(base);
     }
     void bind_cluster(cluster_id c) { put(staged_, "cluster", c); }
+    void save_commit(log_index i) {
+        i = std::min(i, durable_.last);
+        if (i <= commit_.second) return;
+        commit_.second = i;
+        is_commit_new_ = true;
+    }
 
     std::optional<disk_space> free_space() const {
         return posix_files::free_space(options_.directory);
@@ -115,7 +121,7 @@ public:
     }
     /// A failure is final, for `open` too. A new object may try (rule: failed-sync-is-final; Z11).
     failure sync() {
-        if (failed_ || taken_.Count() == 0) return failed_;
+        if (failed_ || (taken_.Count() == 0 && !is_commit_new_)) return failed_;
         failed_ = guarded([&] { return write(taken_); });
         if (!failed_) durable_ = taken_range_;
         return failed_;
@@ -149,6 +155,11 @@ public:
     }
     /// What is staged and was not synced is lost, as in a crash.
     void close() {
+        if (database_ && !failed_ && is_commit_new_) {
+            ::rocksdb::WriteBatch only_commit;
+            static_cast<void>(guarded([&] { return write(only_commit); }));
+        }
+        is_commit_new_ = false;
         database_.reset();
         lock_ = {};
         durable_ = {};
@@ -187,17 +198,21 @@ private:
 
     failure recover(open_request const& request, recovered_log& log) {
         saved_base base;
+        commit_ = {};
         if (auto f = enter(request.mode)) return f;
         if (auto f = identify(request, log)) return f;
         for (auto const& f :
              {get("start", log.start), get("ballot", log.ballot), get("joined", log.joined),
-              get("cluster", log.identity.cluster), get("base", base)})
+              get("cluster", log.identity.cluster), get("base", base), get("commit", commit_)})
             if (f) return f;
         log.base = base.first;
         for (auto const& [at, payload] : base.second)
             log.configurations.push_back({at, shared_bytes::copy_of(payload)});
         if (auto f = read_entries(request.progress, log)) return f;
+        if (commit_.first == log.start) log.commit = std::min(commit_.second, log.last);
         log.start.value += 1;
+        commit_ = {log.start, log.commit};
+        is_commit_new_ = true;
         ::rocksdb::WriteBatch first;
         put(first, "identity", member_id{log.identity.node, log.identity.store});
         put(first, "start", log.start);
@@ -298,6 +313,7 @@ private:
     failure write(::rocksdb::WriteBatch& batch) {
         // RocksDB would make its next files in another directory (rule: directory-is-fixed).
         if (posix_files::has_moved(lock_)) return moved_directory(options_.directory);
+        if (std::exchange(is_commit_new_, false)) put(batch, "commit", commit_);
         ::rocksdb::WriteOptions how;
         how.sync = true;
         return check(database_->Write(how, &batch), "write");
@@ -334,6 +350,9 @@ private:
     posix_files::file lock_;                   // disk
     std::unique_ptr<::rocksdb::DB> database_;  // disk; none while closed
     failure failed_;                           // disk; of sync
+    /// With the start that knew it: an earlier release may have changed the log since.
+    std::pair<start_number, log_index> commit_;
+    bool is_commit_new_ = false;  // the database does not have `commit_` yet
 };
 
 }  // namespace quorate::inline v1::log_stores

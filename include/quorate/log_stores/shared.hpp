@@ -73,6 +73,9 @@ public:
         auto state = small_state([&](log_id at) { return at == base.at; });
         if (!failed_) journal().reset_to(*image_, std::move(base), std::move(state));
     }
+    void save_commit(log_index i) {
+        if (!failed_ && !anew_) log_->save_commit(*image_, i);
+    }
 
     bool staged() const { return is_staged_ || anew_; }
     void begin_sync() {
@@ -172,6 +175,7 @@ private:
         found.joined = in_repair;
         found.base = base.at;
         found.last = base.at.index;
+        found.commit = {};
         found.terms.clear();
         found.configurations = base.configurations;
         anew_ = std::make_unique<repair>(repair{found.ballot, base});

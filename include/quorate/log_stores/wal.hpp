@@ -86,6 +86,7 @@ public:
         staged_.emplace_back(log_reset{std::move(base)});
     }
     void bind_cluster(cluster_id c) { staged_.emplace_back(c); }
+    void save_commit(log_index i) { disk_.save_commit(i); }
 
     bool staged() const { return !staged_.empty() || !next_.empty(); }
     void begin_sync() {

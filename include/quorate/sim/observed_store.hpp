@@ -96,6 +96,9 @@ public:
         stage({.what = shadow::operation::kind::bind, .cluster = c});
         inner_.bind_cluster(c);
     }
+    void save_commit([[maybe_unused]] log_index i) {
+        if constexpr (log_stores::commit_keeper<Store>) inner_.save_commit(i);
+    }
 
     bool staged() { return inner_.staged(); }
     void begin_sync() {

@@ -83,6 +83,7 @@ struct test_store {
     }
     void reset_to(quorate::log_base b) { disk->kept.reset_to(std::move(b)); }
     void bind_cluster(quorate::cluster_id c) { disk->kept.bind_cluster(c); }
+    void save_commit(quorate::log_index i) { disk->kept.save_commit(i); }
     bool staged() const { return disk->kept.staged(); }
     void begin_sync() { disk->kept.begin_sync(); }
     quorate::failure sync() {

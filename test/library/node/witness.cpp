@@ -415,4 +415,27 @@ BOOST_AUTO_TEST_CASE(a_full_follower_exposes_the_cluster_and_a_full_witness_is_s
     BOOST_TEST(c.try_write(1, std::int64_t{1}).ec == errc::store_full);
 }
 
+// (rule: committed-entries-stay)
+BOOST_AUTO_TEST_CASE(an_old_copy_of_the_witness_does_not_make_a_server_erase_committed_writes) {
+    witness_cluster c;
+    c.start();
+    c.write(1);
+    c.await_protection();
+    auto const old_copy = c.disk(3).kept;
+    c.stop(2);
+    for (int i = 0; i < 5; ++i) c.write(10);
+    c.pass(1s);
+    c.stop(1);
+    c.stop(3);
+    auto const last = c.disk(1).kept.id_at(c.disk(1).kept.last());
+    c.disk(3).kept = old_copy;
+    c.open(2);
+    c.open(3);
+    c.await([&] { return c.leader() == 2; });
+    c.open(1);
+    c.await([&] { return c[1].status().state != quorate::run_state::running; });
+    BOOST_TEST(mentions(c[1].status().failure.text, "committed"));
+    BOOST_CHECK(c.disk(1).kept.id_at(last.index) == last);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -372,6 +372,35 @@ BOOST_AUTO_TEST_CASE(a_quiet_log_writes_one_mark_and_then_has_no_timer) {
     BOOST_TEST(disk.changes == changes);
 }
 
+// (rule: committed-entries-stay)
+BOOST_AUTO_TEST_CASE(a_commit_index_is_stored_with_any_write_when_quiet_and_at_the_close) {
+    crash_disk disk;
+    auto const stored = [&] {
+        auto after = disk.clone();
+        after.lose_power([](std::size_t) { return false; });
+        open_rig again{after};
+        again.store_of(1);
+        return again.found.joined.value == 1 ? again.found.commit.value : 99;
+    };
+    open_rig r{disk};
+    auto& store = r.store_of(1);
+    auto& other = r.store_of(2);
+    store.append(make_run(1, 1, 5, 10));
+    store.save_joined({1});
+    BOOST_REQUIRE(!r.sync(store));
+    store.save_commit({2});
+    other.save_joined({1});
+    BOOST_REQUIRE(!r.sync(other));
+    BOOST_TEST(stored() == 2U);
+    for (int i = 0; i < 3; ++i) r.pass(1s);
+    store.save_commit({3});
+    for (int i = 0; i < 3; ++i) r.pass(1s);
+    BOOST_TEST((stored() == 3U && r.clock.next_deadline() == instant::max()));
+    store.save_commit({5});
+    BOOST_TEST(!r.close());
+    BOOST_TEST(stored() == 5U);
+}
+
 BOOST_AUTO_TEST_CASE(a_group_that_outgrows_its_bound_is_told_so_and_keeps_its_entries) {
     crash_disk disk;
     rig r{crash_files{disk}, 1U << 20U, 1000};

@@ -167,6 +167,29 @@ BOOST_AUTO_TEST_CASE(what_a_start_finds_after_a_kill_survives_a_power_cut) {
     BOOST_TEST(w.store().open(open_it).first.last.value == 3U);
 }
 
+// (rule: committed-entries-stay)
+BOOST_AUTO_TEST_CASE(the_commit_index_survives_a_power_cut_after_a_sync_or_the_close) {
+    world w;
+    {
+        auto s = w.store();
+        BOOST_REQUIRE(!s.open(make_it).second);
+        s.append(make_run(1, 1, 3, 100));
+        BOOST_REQUIRE(!sync(s));
+        s.save_commit({2});
+        BOOST_TEST(!s.staged());
+        BOOST_REQUIRE(!sync(s));
+    }
+    w.crash();
+    {
+        auto s = w.store();
+        BOOST_TEST(s.open(open_it).first.commit.value == 2U);
+        s.save_commit({3});
+        s.close();
+    }
+    w.crash();
+    BOOST_TEST(w.store().open(open_it).first.commit.value == 3U);
+}
+
 BOOST_AUTO_TEST_CASE(a_failure_of_sync_is_final) {
     world w;
     auto s = w.store();

@@ -214,6 +214,40 @@ BOOST_AUTO_TEST_CASE(an_idle_log_writes_one_mark_and_then_nothing) {
     BOOST_TEST(d.changes == marked);
 }
 
+// (rule: committed-entries-stay)
+BOOST_AUTO_TEST_CASE(the_commit_index_is_stored_with_the_next_write_a_mark_or_the_close) {
+    crash_disk d;
+    auto const stored = [&] {
+        auto after = d.clone();
+        after.lose_power([](std::size_t) { return false; });
+        model_wal again{{.directory = "d", .files = crash_files{after}}};
+        return again.open(open_it).first.commit.value;
+    };
+    model_wal s{{.directory = "d", .files = crash_files{d}}};
+    BOOST_REQUIRE(!s.open(make_it).second);
+    s.append(make_run(1, 1, 5, 10));
+    BOOST_REQUIRE(!sync(s));
+    auto const changes = d.changes;
+    s.save_commit({2});
+    BOOST_TEST((!s.staged() && d.changes == changes && stored() == 0));
+    s.append(make_run(1, 6, 1, 10));
+    BOOST_REQUIRE(!sync(s));
+    BOOST_TEST(stored() == 2U);
+    BOOST_REQUIRE(!sync(s));
+    s.save_commit({4});  // after the mark
+    BOOST_REQUIRE(!sync(s));
+    BOOST_TEST(stored() == 4U);
+    s.save_commit({9});
+    s.close();
+    BOOST_TEST(stored() == 6U);
+
+    for (int start = 0; start < 3; ++start) {
+        model_wal next{{.directory = "d", .files = crash_files{d}}};
+        BOOST_TEST(next.open(open_it).first.commit.value == 6U);
+        next.close();
+    }
+}
+
 BOOST_AUTO_TEST_CASE(an_opening_says_how_much_of_the_disk_the_log_takes_behind_its_base) {
     crash_disk d;
     model_wal s{{.directory = "d", .segment_bytes = 64U << 10U, .files = crash_files{d}}};
