@@ -80,6 +80,25 @@ BOOST_AUTO_TEST_CASE(writes_resume_at_once_after_any_of_three_is_killed) {
     }
 }
 
+// (rule: deaf-leader-never-leans)
+BOOST_AUTO_TEST_CASE(the_other_server_takes_over_from_a_deaf_leader_under_load) {
+    auto o = with_witness(3);
+    o.core.inflight_messages_max = 8;
+    for (std::uint64_t seed = 1; seed <= test::stories(10); ++seed) {
+        protected_scene s{seed, o};
+        s.c.run_for(s.c.world().dice().between(duration{0}, seconds{1}));
+        s.c.net().cut(2, 1);
+        s.c.net().cut(3, 1);
+        for (int i = 0; i < 100; ++i) {
+            s.c.write(1);
+            s.c.run_for(milliseconds{25});
+        }
+        BOOST_REQUIRE(s.c.run_while(seconds{10}, [&] { return s.c.leader() == 2; }));
+        BOOST_CHECK(s.written_at(2) == sim::ending::applied);
+        s.settle();
+    }
+}
+
 // Nodes 1 and 2 are in one data center, and nodes 3 and 4 in the other.
 BOOST_AUTO_TEST_CASE(two_data_centers_and_a_witness_survive_the_loss_of_either) {
     for (auto const kind : {sim::crash::process, sim::crash::power})

@@ -272,6 +272,7 @@ void on(state<Rules>& s, message const& m, messages::heartbeat_reply const& answ
     begin_repair(s, *l, *p, answer.repairs);
     p->round = std::max(p->round, answer.round);
     s.voters.note_rise(l->round_gate, position_of(*l, *p), p->round);
+    lean_if_answered(s, *l);
     p->applied = answer.applied;
     p->declines = answer.declines;
     if (answer.state.at && p->saved != answer.state.at) {

@@ -128,6 +128,8 @@ struct leaning {
     log_index sent{};  ///< the last entry that a witness could get before it was committed
     bool is_on = false;
     std::optional<instant> exposed_since{};  ///< as of the last batch
+    /// The read round that was begun when the data voters' time ran out; 0 while it has not.
+    std::uint64_t asked = 0;
     friend bool operator==(leaning const&, leaning const&) = default;
 };
 

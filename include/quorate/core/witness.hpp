@@ -85,9 +85,24 @@ void review_leaning(state<Rules> const& s, leader& l) {
         k.is_on = k.is_on && s.options.election_timeout / 2 < took;
         k.goal = commit_with(s, l, s.log.last_index());
         k.began = s.now;
-    } else if (s.options.election_timeout <= took || lacks_data_voters(s, l)) {
+        k.asked = 0;
+    } else if (lacks_data_voters(s, l)) {
         lean(s, l);
+    } else if (s.options.election_timeout <= took && !k.is_on && k.asked == 0) {
+        k.asked = l.round + 1;
+        l.round_wanted = true;
     }
+}
+
+/// Call with each reply to a heartbeat. The data voters may only seem late because this leader
+/// hears nobody, so it first needs a commit quorum's answers (rule: deaf-leader-never-leans).
+template <class Rules>
+void lean_if_answered(state<Rules> const& s, leader& l) {
+    if (!l.leaning || l.leaning->asked == 0) return;
+    auto const has_answered = [&](std::size_t at) {
+        return s.is_self(at) || l.leaning->asked <= l.peers[at].round;
+    };
+    if (s.voters.commits(has_answered)) lean(s, l);
 }
 
 /// This member is dead, or has not answered the campaign (rule: lean-after-proof-or-timeout).

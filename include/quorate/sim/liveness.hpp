@@ -102,7 +102,8 @@ public:
     }
 
     /// All faults end, but these nodes crash and stay down. The others must make progress.
-    /// If they need a witness, the crash comes under load, once the cluster is protected.
+    /// If they need a witness, the fault comes under load, once the cluster is protected. It may
+    /// then also be a one-way fault.
     /// Precondition: `down` is one of `tolerated_sets()`.
     void without(slot_set down, duration limit) {
         c_.calm();
@@ -110,6 +111,7 @@ public:
         if (!c_.membership().can_do_with(rest & c_.membership().servers())) {
             if (!protect(limit) || !c_.membership().can_do_with(rest)) return;
             ++c_.oracle().witness_members.outages;
+            if (c_.world().dice().chance(1, 2)) cut_one_way(down, rest);
         }
         core_ = judged_ = those([this](std::size_t n) { return !c_.rotten(n); }) - down;
         for (std::size_t n = 1; n <= c_.size(); ++n) {
@@ -214,6 +216,20 @@ private:
             c_.run_for(c_.world().dice().between(duration{0}, c_.options().disk.most));
         }
         return is_protected();
+    }
+    /// The nodes of `down` hear nothing from the others, or the reverse, while the leader gets more
+    /// writes than it may send to a follower without an answer.
+    void cut_one_way(slot_set down, slot_set rest) {
+        auto const leader = c_.leader();
+        bool const is_deaf = c_.world().dice().chance(3, 4);
+        for (std::size_t a = 1; a <= c_.size(); ++a)
+            for (std::size_t b = 1; b <= c_.size(); ++b)
+                if (down.contains(a - 1) && rest.contains(b - 1))
+                    c_.net().cut(is_deaf ? b : a, is_deaf ? a : b);
+        for (int i = 0; i < 30 && c_.alive(leader); ++i) {
+            c_.write(leader);
+            c_.run_for(timeout_ / 10);
+        }
     }
     bool is_protected() const {
         return !c_.failed() && c_.leader() != 0 && !c_.status(c_.leader()).exposed;

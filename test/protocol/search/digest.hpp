@@ -454,6 +454,7 @@ private:
         auto const& k = *l.leaning;
         add(k.is_on);
         add(k.sent);
+        add(k.asked);
         add(k.exposed_since.has_value());
         add(l.commit_before);
         add_by_member(s, [&](std::size_t at) { add(l.peers[at].is_down); });
