@@ -303,7 +303,8 @@ public:
     }
     /// Stops a leader that has handed over. True if it did.
     bool stop_if_handed_over() {
-        if (life_.at() != stage::handing_over || awaits_successor()) return false;
+        if (life_.at() != stage::handing_over || awaits_successor() || awaits_final_stamp())
+            return false;
         advance(event::handed_over);
         return true;
     }
@@ -388,6 +389,12 @@ private:
             return raft.is_handing_over() && network_.reaches(raft.state().transfer->target);
         else return raft.is_handing_over();
     }
+    /// Closing the log would drop a stamp that is only staged. A shortage may last, so it ends the
+    /// wait.
+    bool awaits_final_stamp() const {
+        auto const& s = pump_.raft()->state();
+        return s.stored.last < machine_.time().final_stamp() && s.disk && !disk_.is_short();
+    }
     void refuse_start(start_operation& op) const {
         std::string text = "a node can be started only once; create a new one to restart";
         auto const why = is_open() ? errc::already_running : errc::not_running;
@@ -430,6 +437,7 @@ private:
                               identity_.without_vote());
             case action::take_part: return take_part();
             case action::hand_over:
+                waiters_.stamp_before_stop(pump_);
                 return pump_.step([&](auto& raft, auto& effects) {
                     static_cast<void>(raft.transfer({}, pump_.now(), effects));
                 });

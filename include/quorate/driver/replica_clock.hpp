@@ -45,6 +45,8 @@ public:
     instant stamp_at() const {
         return timed_ ? std::max(timed_->stamp_at, timed_->retry_at) : instant::max();
     }
+    /// The stamp that a stopping leader has appended; none if there is none.
+    log_index final_stamp() const { return timed_ ? timed_->final_stamp : log_index{}; }
     /// No applied stamp after this index has called `on_deadline`.
     log_index last_fired() const { return timed_ ? timed_->last_fired : log_index{}; }
     /// The machine was loaded with the state at this entry, which may be a stamp that has fired.
@@ -85,6 +87,7 @@ public:
     bool take_due(bool is_limited) { return call().take_due(keeper(), is_limited); }
     /// The host has no turn for a due stamp before this time.
     void retry_at(instant at) { timed_->retry_at = at; }
+    void on_final_stamp(log_index at) { timed_->final_stamp = at; }
     bool take_reserve() { return call().take_reserve(keeper()); }
     /// Returns a warning for the observer, which is mostly empty.
     std::string_view end_batch(timing::replica_view const& r) {
@@ -100,6 +103,7 @@ private:
         instant stamp_at = instant::max();
         instant retry_at = instant::min();
         log_index last_fired{};
+        log_index final_stamp{};
         timing::turn_time turn{};
     };
 

@@ -62,9 +62,9 @@ public:
         if (deadline == cluster_time::max()) return deadline;
         if (last_at_.term != current) return {};
         if (deadline <= last_) return applied_ < last_at_.index ? cluster_time::max() : last_;
-        auto const tenth = (deadline - last_) / 10;
-        if (tenth >= idle_interval_min) return last_ + tenth;
-        return has_new_peer_ ? last_ : std::min({deadline, last_ + idle_interval_min, repeat_at_});
+        if (has_new_peer_) return last_;
+        auto const interval = std::max((deadline - last_) / 10, idle_interval_min);
+        return std::min({deadline, last_ + interval, repeat_at_});
     }
     instant not_before() const { return not_before_; }
     /// The leader tries to append a due stamp, which may fail. `is_limited`: it rejects other

@@ -180,6 +180,38 @@ BOOST_AUTO_TEST_CASE(an_outage_does_not_expire_a_lease) {
     BOOST_TEST(c.state().ended.size() == 1U);
 }
 
+// (rule: restarts-keep-the-time)
+BOOST_AUTO_TEST_CASE(a_deployment_loses_no_time_of_a_distant_deadline) {
+    for (std::uint64_t const size : {1U, 3U}) {
+        timed_cluster c{size};
+        c.propose(grant{7, 24h});
+        c.run_for(100s);
+        for (std::uint64_t id = 1; id <= size; ++id) {
+            outcome_of_call<void> stopped;
+            c[id].async_stop(stopped.handler());
+            BOOST_REQUIRE(c.until([&] { return stopped.calls != 0; }));
+            c.restart(id);
+            c.await_leader();
+            c.run_for(1s);
+        }
+        BOOST_CHECK(cluster_time{100s} <= c.time());
+    }
+}
+
+// (rule: restarts-keep-the-time)
+BOOST_AUTO_TEST_CASE(killing_one_node_after_another_loses_no_time_of_a_distant_deadline) {
+    timed_cluster c;
+    c.propose(grant{7, 24h});
+    c.run_for(100s);
+    auto const leader = c.leader();
+    for (std::uint64_t const step : {0U, 1U, 2U}) {
+        c.restart((leader + step) % 3 + 1);
+        c.await_leader();
+        c.run_for(1s);
+    }
+    BOOST_CHECK(cluster_time{100s} <= c.time());
+}
+
 BOOST_AUTO_TEST_CASE(a_pause_of_all_processes_counts_as_one_election_timeout) {
     for (std::uint64_t const size : {1U, 3U}) {
         timed_cluster c{size};

@@ -63,11 +63,12 @@ BOOST_FIXTURE_TEST_CASE(a_stamp_is_due_at_once_in_a_new_term, scheduled) {
     BOOST_CHECK(schedule.due({2}) <= time);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_new_peer_gets_two_stamps_in_the_last_ten_minutes, scheduled) {
+// (rule: restarts-keep-the-time)
+BOOST_FIXTURE_TEST_CASE(a_new_peer_gets_two_stamps, scheduled) {
     stamp(5s);
     schedule.on_peer();
-    apply(5s + 10min);
-    BOOST_CHECK(due() == time + 1min);
+    apply(10h);
+    BOOST_CHECK(due() == time);
     apply(10min);
     BOOST_CHECK(due() == time);
     stamp(6s);

@@ -100,6 +100,17 @@ public:
         if (time().stamp_at() <= now_) stamp_if_due(pump);
         if (auto const token = take(g.reads)) pump.ask_index(*token);
     }
+    /// Appends a stamp if a deadline is pending, so that a restart loses no time
+    /// (rule: restarts-keep-the-time). Call it before a leader hands over to stop.
+    template <class Pump>
+    void stamp_before_stop(Pump& pump) {
+        if (time().stamp_at() == instant::max() || !pump.works() ||
+            pump.raft()->current_role() != role::leader || pressure(pump) == write_pressure::all)
+            return;
+        bytes_view const stamp[] = {stamp_for(*pump.raft())};
+        if (stamp[0].empty()) return;
+        static_cast<void>(pump.append(stamp, [&](log_index at) { time().on_final_stamp(at); }));
+    }
     /// Precondition: this node leads.
     template <class Pump>
     write_pressure pressure(Pump& pump) {
