@@ -57,6 +57,7 @@ concept declares_save_or_load =
     requires(M& m, writer& out) { m.save(out); } || requires(M& m, reader& in) { m.load(in); } ||
     requires { requires !std::is_member_object_pointer_v<decltype(&M::save)>; } ||
     requires { requires !std::is_member_object_pointer_v<decltype(&M::load)>; };
+inline constexpr std::uint64_t trial_load_bytes_default = 64U << 20U;
 /// The state of such a machine is its fields, in order.
 template <class M>
 concept saves_fields = std::is_aggregate_v<M> && !declares_save_or_load<M>;
@@ -140,6 +141,11 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// writes; 0 if there is none. Raise it when they change. A snapshot of another version is refused,
 /// unless it is older and the machine has `void load(reader&, std::uint32_t version)`, too, which
 /// gets the version that was written.
+///
+/// A node loads each new snapshot into a temporary fresh machine, and discards the snapshot if that
+/// fails. This needs memory for a second state, so it is done only for snapshots of fewer than
+/// `static constexpr std::uint64_t trial_load_bytes`, by default 64 MiB, and for those in which the
+/// codec has written an invalid value. It is never done for a durable machine.
 template <class M>
 concept snapshottable_machine = requires(M& m, M const& c, writer& out, reader& in) {
     { c.save(out) } -> std::same_as<void>;
@@ -341,6 +347,10 @@ constexpr void warn_of_ignored_members() {
         QUORATE_WARN_IF_DECLARED(M, snapshot_version,
                                  "state_machine: snapshot_version is ignored; it must be public "
                                  "static constexpr std::uint32_t");
+    if constexpr (!requires { M::trial_load_bytes; })
+        QUORATE_WARN_IF_DECLARED(M, trial_load_bytes,
+                                 "state_machine: trial_load_bytes is ignored; it must be public "
+                                 "static constexpr std::uint64_t");
     if constexpr (!requires { M::level_at_first; })
         QUORATE_WARN_IF_DECLARED(M, level_at_first,
                                  "state_machine: level_at_first is ignored; it must be public "

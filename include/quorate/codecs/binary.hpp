@@ -101,6 +101,32 @@ bool is_default(T const& value, std::uint8_t release = all_releases) {
     else return codecs::encode_equally(value, absent_value<T>(), release);
 }
 
+/// An enum whose author says which values are known. `is_known` is found by argument-dependent
+/// lookup.
+template <class T>
+concept checked_enum = requires(T& value) {
+    { is_known(value) } -> std::same_as<bool>;
+};
+
+/// Whether decoding accepts this value of an enum.
+template <class T>
+bool is_accepted([[maybe_unused]] T value) {
+    if constexpr (checked_enum<T>) {
+        return is_known(value);
+    } else {
+        if constexpr (requires { is_known(value); })
+            QUORATE_WARN(T, "quorate codec: is_known is ignored; it must return bool");
+        return true;
+    }
+}
+
+template <class T>
+void write_enum(writer& out, T value) {
+    if constexpr (checked_enum<T>)
+        if (value != T{} && !is_known(value)) field_access::notes(out).has_invalid = true;
+    write_scalar(out, value);
+}
+
 /// A count as u32, then the elements.
 template <class Container>
 void write_elements(writer& out, Container const& values) {
@@ -132,8 +158,8 @@ template <class T>
 void write(writer& out, T const& value) {
     constexpr kind is = shape<T>::is;
     if constexpr (is == kind::boolean) out.u8(value ? 1 : 0);
-    else if constexpr (is == kind::integer || is == kind::enumeration || is == kind::floating)
-        write_scalar(out, value);
+    else if constexpr (is == kind::integer || is == kind::floating) write_scalar(out, value);
+    else if constexpr (is == kind::enumeration) codecs::write_enum(out, value);
     else if constexpr (is == kind::string) out.text(value);
     else if constexpr (is == kind::sequence || is == kind::map || is == kind::set)
         write_elements(out, value);
@@ -146,8 +172,8 @@ void write(writer& out, T const& value) {
         // A valueless variant gets an index that no variant has, so it is refused wherever it is
         // read.
         out.u8(value.valueless_by_exception() ? 255 : static_cast<std::uint8_t>(value.index()));
-        if (!value.valueless_by_exception())
-            std::visit([&](auto const& v) { codecs::write(out, v); }, value);
+        if (value.valueless_by_exception()) field_access::notes(out).has_invalid = true;
+        else std::visit([&](auto const& v) { codecs::write(out, v); }, value);
     } else if constexpr (is == kind::product)
         with_parts(value, [&](auto const&... part) { (codecs::write(out, part), ...); });
     else if constexpr (is == kind::duration)
@@ -228,29 +254,13 @@ inline bool read_flag(reader& in) {
     return flag == 1;
 }
 
-/// An enum whose author says which values are known. `is_known` is found by argument-dependent
-/// lookup.
-template <class T>
-concept checked_enum = requires(T& value) {
-    { is_known(value) } -> std::same_as<bool>;
-};
-
-/// Whether decoding accepts this value of an enum.
-template <class T>
-bool is_accepted([[maybe_unused]] T value) {
-    if constexpr (checked_enum<T>) {
-        return is_known(value);
-    } else {
-        if constexpr (requires { is_known(value); })
-            QUORATE_WARN(T, "quorate codec: is_known is ignored; it must return bool");
-        return true;
-    }
-}
-
+/// A state may hold `T{}` although no code has chosen it: as a `since` field that was absent, or in
+/// a new element of a map (rule: saved-states-load).
 template <class T>
 void read_enum(reader& in, T& value) {
     value = read_scalar<T>(in);
-    if (in.ok() && !codecs::is_accepted(value)) in.fail();
+    if (in.ok() && !codecs::is_accepted(value) && (value != T{} || !field_access::reads_state(in)))
+        in.fail();
 }
 
 /// The reader fails if the count does not fit into the duration's own type.

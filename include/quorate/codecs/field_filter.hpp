@@ -26,11 +26,27 @@ struct field_filter {
     }
 };
 
-/// The library's access to the private parts of a writer or reader that concern releases.
+/// What a writer has noticed while a state was saved.
+struct save_notes {
+    bool wants_omitted = false;  ///< the caller asks for `has_omitted`, which takes time
+    bool has_omitted = false;    ///< a field of a later release was set, and is not in the bytes
+    bool has_invalid = false;    ///< a value was written that a reader would refuse
+};
+
+/// The library's access to the private parts of a writer or reader.
 struct field_access {
     template <class WriterOrReader>
     static field_filter& filter(WriterOrReader& stream) {
         return stream.fields_;
+    }
+    template <class Writer>
+    static save_notes& notes(Writer& out) {
+        return out.notes_;
+    }
+    /// Whether the bytes are a saved state, and not a value from a client or a peer.
+    template <class Reader>
+    static bool& reads_state(Reader& in) {
+        return in.reads_state_;
     }
     /// How many `user` values with a name the reader has read, up to 255.
     template <class Reader>

@@ -138,6 +138,7 @@ private:
     bool failed_ = false;
     codecs::field_filter fields_;
     [[maybe_unused]] std::uint8_t names_read_ = 0;  // only codecs::field_access uses it
+    [[maybe_unused]] bool reads_state_ = false;     // likewise
 };
 
 }  // namespace quorate::inline v1

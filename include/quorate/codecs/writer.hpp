@@ -145,6 +145,7 @@ private:
     codecs::piece_taker to_;
     std::size_t piece_bytes_ = ~std::size_t{0};
     codecs::field_filter fields_;
+    codecs::save_notes notes_;
 };
 
 namespace codecs {

@@ -400,7 +400,7 @@ private:
     template <class Engine>
     bool use_machine(Engine& engine) {
         if (!is_open() || !pump_.works()) return false;
-        // A reset loads into the machine at work, which may share data with a frozen state.
+        // A reset replaces the machine at work, which may share data with a frozen state.
         bool const resets = machine_.is_reset_next();
         if (resets && snapshots_.is_saving()) return false;
         if (!machine_.begin(*pump_.raft(), *waiters_.reads, waiters_.writes->has_proposals(),

@@ -32,14 +32,15 @@
 
 namespace quorate::inline v1::machines {
 
-/// Saves a machine, or what it has frozen, without the fields after the filter's release. Returns
-/// the filter's `needed`.
+/// Saves a machine, or what it has frozen, without the fields after the filter's release.
 template <class State>
-std::uint8_t save_with(codecs::field_filter fields, State const& state, writer& out) {
+void save_with(codecs::field_filter fields, State const& state, writer& out) {
+    auto& notes = codecs::field_access::notes(out);
+    if (notes.wants_omitted) fields.noted_max = codecs::all_releases;
     codecs::filter_scope const filter{out, fields};
     if constexpr (requires { state.save(out); }) state.save(out);
     else out(state);
-    return filter->needed;
+    notes.has_omitted = notes.has_omitted || fields.release < filter->needed;
 }
 
 /// Compares what a writer hands on with the expected bytes.
@@ -54,6 +55,33 @@ struct byte_comparison {
         if (!c.differs) c.expected = c.expected.subspan(piece.size());
     }
 };
+
+/// Whether `save` leaves out a field that is set, because the cluster lacks its release.
+template <class Machine>
+bool omits_set_fields(Machine const& machine) {
+    auto nowhere = codecs::discarding_writer();
+    codecs::field_access::notes(nowhere).wants_omitted = true;
+    machine.save(nowhere);
+    return codecs::field_access::notes(nowhere).has_omitted;
+}
+
+/// Saves the machine into memory, and calls `load(reader&)` with those bytes. Throws
+/// std::runtime_error unless the machine then saves the same bytes again.
+template <class Machine, class Load>
+void reload(Machine const& machine, Load load) {
+    writer saved;
+    machine.save(saved);
+    reader in{saved.view()};
+    load(in);
+    byte_comparison loaded{saved.view()};
+    writer again{{&loaded, &byte_comparison::take}, 4096};
+    if (in.done()) machine.save(again);
+    again.flush();
+    if (!in.done() || loaded.differs || !loaded.expected.empty())
+        boost::throw_exception(std::runtime_error{
+            "the upgrade saved and loaded the state, and got another one; load must replace the "
+            "whole state with what save wrote"});
+}
 
 /// Replaces timing::machine_clock in a machine without time.
 struct no_clock {
@@ -249,6 +277,7 @@ private:
 
     void load_state(reader& in, [[maybe_unused]] std::uint32_t version) {
         codecs::filter_scope const filter{in, fields()};
+        codecs::field_access::reads_state(in) = true;
         if constexpr (requires { machine_.load(in, version); })
             if (version != machines::version_of<M>()) return machine_.load(in, version);
         if constexpr (machines::saves_fields<M>) in(machine_);
@@ -296,26 +325,13 @@ private:
     }
 
     /// Replicas got the new program at different entries, so their new fields may differ by now
-    /// (rule: upgrades-reset-new-fields).
+    /// (rule: upgrades-reset-new-fields). A node has done this already, with a fresh machine.
     void reset_later_fields() {
-        auto nowhere = codecs::discarding_writer();
-        if (machines::save_with({release_, codecs::all_releases, release_}, machine_, nowhere) ==
-            release_)
-            return;
-        writer saved;
-        save(saved);
-        reader in{saved.view()};
-        load(in, machines::version_at<M>(level_) | machines::bits_of_release(release_) |
-                     clock_.version());
-        // Snapshots are loaded into fresh machines, so a load that only adds may be unnoticed.
-        machines::byte_comparison loaded{saved.view()};
-        writer again{{&loaded, &machines::byte_comparison::take}, 4096};
-        save(again);
-        again.flush();
-        if (!in.done() || loaded.differs || !loaded.expected.empty())
-            boost::throw_exception(std::runtime_error{
-                "the upgrade saved and loaded the state, and got another one; load must replace "
-                "the whole state with what save wrote"});
+        if (!machines::omits_set_fields(*this)) return;
+        machines::reload(*this, [this](reader& in) {
+            load(in, machines::version_at<M>(level_) | machines::bits_of_release(release_) |
+                         clock_.version());
+        });
     }
 
     M machine_{};

@@ -202,6 +202,13 @@ failure replay(Store& store, recovered_log const& log, driver::hosted_machine& m
     return bad;
 }
 
+/// After `replay`: raises the level to this program's, and saves and loads the state there.
+inline failure upgrade(recovered_log const& log, driver::hosted_machine& machine) {
+    auto bad = machine.try_upgrade(era_after(log, log.last).level, machine.traits().commands.level);
+    if (bad) bad.text += "; do not upgrade a cluster with this program";
+    return bad;
+}
+
 }  // namespace quorate::inline v1::rehearsals
 
 namespace quorate::inline v1 {
@@ -225,8 +232,9 @@ inline std::string difference(rehearsal const& before, rehearsal const& now) {
 
 /// Applies the log of a data directory to a machine, from the oldest state on that the directory
 /// has. Give it a copy of the directory: it is opened as by a node. The state is looked at behind
-/// each `state_each` entries, and compared with the newest one that the node has saved. The
-/// machines are default-constructed, unless a machine_factory is given.
+/// each `state_each` entries, and compared with the newest one that the node has saved. Finally it
+/// is upgraded to this program's level, saved and loaded again, or else the error is
+/// machine_failed. The machines are default-constructed, unless a machine_factory is given.
 ///
 /// Blocks the calling thread. Errors: those of the start of a node, store_foreign (the directory is
 /// a witness's), option_invalid (`witness` is set).
@@ -246,6 +254,7 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
     if (!bad) bad = shelf.restore(log, machine, unseen);
     if (!bad) bad = rehearsals::rewind(shelf, log, machine, plan);
     if (!bad) bad = rehearsals::replay(store, log, machine, plan, out);
+    if (!bad) bad = rehearsals::upgrade(log, machine);
     store.close();
     return {std::move(out), std::move(bad)};
 }

@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_MACHINE_APPLIER_HPP
 
 #include <algorithm>
+#include <boost/throw_exception.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -25,6 +26,7 @@
 #include <quorate/timing/access.hpp>
 #include <quorate/types.hpp>
 #include <span>
+#include <stdexcept>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -192,7 +194,14 @@ using array_of = std::conditional_t<std::is_same_v<T, bool>, bools, std::vector<
 template <class Machine>
 class applier {
 public:
-    explicit applier(Machine machine) : machine_{std::move(machine)} {}
+    /// Replaces the machine by a fresh one. Without a function, an upgrade reloads it in place.
+    struct renewer {
+        void* self = nullptr;
+        void (*renew)(void* self, Machine&) = nullptr;
+    };
+
+    explicit applier(Machine machine, renewer fresh = {})
+        : machine_{std::move(machine)}, fresh_{fresh} {}
 
     Machine& machine() { return machine_; }
     /// The log that it applies is that of this store.
@@ -235,6 +244,27 @@ public:
             if (steps.left() == 0) answered.post();  // the next query may be slow
         }
         answered.post();
+    }
+
+    /// The cluster's level rises. A machine that has set fields of a new release is first reloaded,
+    /// as from a snapshot (rule: upgrades-reset-new-fields). Throws what the machine throws.
+    void raise_level([[maybe_unused]] std::uint32_t from, std::uint32_t to) {
+        if constexpr (may_reset)
+            if (fresh_.renew && begins_release(from, to) && machines::omits_set_fields(machine_))
+                reload(from);
+        use_level(machine_, levels::for_machine(to, innermost<Machine>::wrappers));
+    }
+    /// Saves the state at this level, and loads it into a fresh machine, which replaces this one.
+    /// Throws if that fails, and the machine must not be used then.
+    void reload(std::uint32_t level) {
+        level = level == 0 ? level_at_first<Machine>()
+                           : levels::for_machine(level, innermost<Machine>::wrappers);
+        machines::reload(machine_, [&](reader& in) {
+            fresh_.renew(fresh_.self, machine_);
+            if (auto const bad = load_machine(machine_, in, snapshot_version_at<Machine>(level)))
+                boost::throw_exception(std::runtime_error{bad.text});
+            if (in.done()) use_level(machine_, level);
+        });
     }
 
     /// Of the commands of the last turn, if it has callers; a `void` result is a `no_result`. Valid
@@ -296,11 +326,14 @@ private:
         apply_batch(t);
     }
 
+    static bool begins_release(std::uint32_t from, std::uint32_t to) {
+        constexpr auto release_at = machines::release_at<typename inner::command>;
+        return release_at(from) < release_at(to);
+    }
     /// Whether the entry begins a later release than `level`. At the first entry, the state is new.
     static bool resets_state(entry_view const& e, std::uint32_t level) {
-        constexpr auto release_at = machines::release_at<typename inner::command>;
         return e.header.kind == entry_kind::configuration && e.header.index != log_index{1} &&
-               release_at(level) < release_at(membership::era_of(e.payload).level);
+               begins_release(level, membership::era_of(e.payload).level);
     }
 
     /// Applies the entry, or lets it wait for others behind it.
@@ -312,8 +345,7 @@ private:
             t.past.pass_configuration(e.payload);
             if (t.past.era.level != level) {
                 if constexpr (takes_batches) apply_batch(t);  // these came at the level before
-                constexpr auto wrappers = innermost<Machine>::wrappers;
-                use_level(machine_, levels::for_machine(t.past.era.level, wrappers));
+                raise_level(level, t.past.era.level);
             }
         }
         if (e.header.kind == entry_kind::command) {
@@ -370,6 +402,7 @@ private:
     }
 
     Machine machine_;
+    renewer fresh_;
     incarnation store_;
     log_index taken_;                ///< the machine has got the log up to here, or soon will
     term taken_term_;                ///< of that entry; none before the first one

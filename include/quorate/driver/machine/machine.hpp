@@ -6,6 +6,7 @@
 #include <cassert>
 #include <cstdint>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
@@ -59,7 +60,7 @@ template <class Machine, class Factory>
 class machine_room {
 public:
     machine_room(Machine m, Factory factory)
-        : factory_(std::move(factory)), at_work_{std::move(m)} {}
+        : factory_(std::move(factory)), at_work_{std::move(m), {this, &renew_in_place}} {}
 
     applier<Machine>& at_work() { return at_work_; }
     /// The node has this store. Gives of what the machine has the state, if it keeps that itself.
@@ -97,6 +98,21 @@ public:
             return f;
         return load_machine(*beside_, in, version);
     }
+    /// Loads into a temporary machine. It may run beside all other calls.
+    failure try_load(reader& in, std::uint32_t version) {
+        failure bad;
+        auto const thrown = call_machine([] { return "was constructed for a snapshot"; },
+                                         [&] { bad = load_machine(*make(), in, version); });
+        return thrown ? thrown : bad;
+    }
+    /// Does what an upgrade between these levels does, and then what a snapshot and a restart do.
+    failure try_upgrade(std::uint32_t from, std::uint32_t to) {
+        return call_machine([] { return "was upgraded, saved and loaded again"; },
+                            [&] {
+                                at_work_.raise_level(from, to);
+                                if constexpr (!durable_machine<Machine>) at_work_.reload(to);
+                            });
+    }
     /// All that was loaded is right. Only now may a machine keep it: a start would else go on with
     /// a state that was refused.
     failure keep_loaded([[maybe_unused]] log_id at, [[maybe_unused]] std::uint64_t payload_bytes) {
@@ -105,7 +121,7 @@ public:
         return {};
     }
     /// An empty machine stands beside the one at work.
-    void renew() { beside_ = std::unique_ptr<Machine>{new Machine(factory_())}; }
+    void renew() { beside_ = make(); }
     /// The loaded machine goes to work. The other one stands beside it now, until `discard`: to
     /// destroy a large state takes long.
     void replace() { std::swap(at_work_.machine(), *beside_); }
@@ -113,6 +129,16 @@ public:
     void use_level(std::uint32_t level) { driver::use_level(at_work_.machine(), level); }
 
 private:
+    std::unique_ptr<Machine> make() {
+        std::lock_guard const lock{factory_guard_};
+        return std::unique_ptr<Machine>{new Machine(factory_())};
+    }
+    /// The old machine is destroyed at once, so that there are never two states in memory.
+    static void renew_in_place(void* room, Machine& machine) {
+        std::swap(machine, *static_cast<machine_room*>(room)->make());
+    }
+
+    std::mutex factory_guard_;  ///< a save, a transfer and an upgrade may each need a machine
     Factory factory_;
     applier<Machine> at_work_;
     frozen_state<Machine> frozen_;
@@ -169,6 +195,8 @@ public:
             .freeze = nothing,
             .save = [](void*, writer&) { return failure{}; },
             .load = [](void*, reader&, std::uint32_t) { return failure{}; },
+            .try_load = nullptr,
+            .try_upgrade = nullptr,
             .keep_loaded = [](void*, log_id, std::uint64_t) { return failure{}; },
             .renew = nothing,
             .drop_frozen = nothing,
@@ -220,6 +248,12 @@ public:
     failure load(reader& in, std::uint32_t version) {
         return call_->load(room_.get(), in, version);
     }
+    failure try_load(reader& in, std::uint32_t version) {
+        return call_->try_load(room_.get(), in, version);
+    }
+    failure try_upgrade(std::uint32_t from, std::uint32_t to) {
+        return call_->try_upgrade(room_.get(), from, to);
+    }
     failure keep_loaded(log_id at, std::uint64_t payload_bytes) {
         return call_->keep_loaded(room_.get(), at, payload_bytes);
     }
@@ -243,6 +277,8 @@ private:
         void (*freeze)(void*);
         failure (*save)(void*, writer&);
         failure (*load)(void*, reader&, std::uint32_t);
+        failure (*try_load)(void*, reader&, std::uint32_t);
+        failure (*try_upgrade)(void*, std::uint32_t, std::uint32_t);
         failure (*keep_loaded)(void*, log_id, std::uint64_t);
         void (*renew)(void*);
         void (*drop_frozen)(void*);
@@ -270,6 +306,14 @@ private:
             .save = [](void* r, writer& out) { return static_cast<room*>(r)->save(out); },
             .load = [](void* r, reader& in,
                        std::uint32_t version) { return static_cast<room*>(r)->load(in, version); },
+            .try_load =
+                [](void* r, reader& in, std::uint32_t version) {
+                    return static_cast<room*>(r)->try_load(in, version);
+                },
+            .try_upgrade =
+                [](void* r, std::uint32_t from, std::uint32_t to) {
+                    return static_cast<room*>(r)->try_upgrade(from, to);
+                },
             .keep_loaded =
                 [](void* r, log_id at, std::uint64_t payload_bytes) {
                     return static_cast<room*>(r)->keep_loaded(at, payload_bytes);

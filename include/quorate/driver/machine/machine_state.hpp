@@ -146,6 +146,7 @@ failure check_state_version(std::uint32_t version) {
 template <class Machine>
 failure load_machine(Machine& fresh, reader& in, std::uint32_t version) {
     if (auto f = check_state_version<Machine>(version)) return f;
+    codecs::field_access::reads_state(in) = true;
     auto bad = call_machine([] { return "loaded a state"; },
                             [&] {
                                 if constexpr (loads_older<Machine>)

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/decodable.hpp>
 #include <quorate/codecs/type_text.hpp>
 #include <quorate/command_guards.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
@@ -101,6 +102,8 @@ struct machine_traits {
     std::string (*stored_result_text)(std::uint32_t alternative);
     /// Null unless its command has quorate::with_time.
     timing::functions const* time;
+    /// A new snapshot of fewer bytes is loaded once before it counts (rule: saved-states-load).
+    std::uint64_t trial_load_bytes;
 
     /// What may be used in a cluster of this level.
     std::uint32_t usable(std::uint32_t level) const {
@@ -192,6 +195,17 @@ std::string result_text(std::uint32_t) {
     else return codecs::type_text<Result>();
 }
 
+/// See `trial_load_bytes` in state_machine.hpp.
+template <class Machine, class Own>
+constexpr std::uint64_t trial_load_bytes() {
+    constexpr auto sessions = levels::with_sessions | levels::with_session_window;
+    if constexpr (durable_machine<Machine>) return 0;
+    else if constexpr (requires { Own::trial_load_bytes; }) return Own::trial_load_bytes;
+    else if constexpr (machines::saves_fields<Own> && (innermost<Machine>::wrappers & ~sessions) == 0)
+        return codecs::always_decodes<Own>() ? 0 : machines::trial_load_bytes_default;
+    else return machines::trial_load_bytes_default;
+}
+
 template <class Declared>
 constexpr machine_traits traits_of() {
     using Machine = machines::plain_form<Declared>;
@@ -222,6 +236,7 @@ constexpr machine_traits traits_of() {
     traits.is_durable = durable_machine<Machine>;
     traits.prefers_large_turns = durable_machine<Machine> || batching_machine<Machine>;
     traits.has_markers = machines::has_markers<typename own::command>;
+    traits.trial_load_bytes = trial_load_bytes<Machine, own>();
     traits.judge = check_forwarded<Machine>;
     traits.frees_space = check_freeing<Machine>;
     traits.decodes = [](bytes_view bytes) {

@@ -6,6 +6,7 @@
 #include <cassert>
 #include <cstdint>
 #include <optional>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
@@ -70,7 +71,7 @@ public:
         }
         failed_ = guarded("the snapshot store", [&] {
             if (job_ == job::freeze) return machine.freeze();
-            return job_ == job::save ? save(machine) : finish();
+            return job_ == job::save ? save(machine) : finish(machine);
         });
         if (!failed_) return;
         draft_.reset();
@@ -86,7 +87,10 @@ public:
         return job_ == job::none;
     }
     /// The node stops: the snapshot under way fails soon.
-    void stop() { saving_.must_end = true; }
+    void stop() {
+        saving_.must_end = true;
+        loading_.must_end = true;
+    }
     work_progress const& progress() const { return saving_; }
     std::uint64_t bytes_saved() const {
         return is_busy() ? saving_.bytes.load(std::memory_order_relaxed) : 0;
@@ -107,20 +111,50 @@ private:
     failure save(hosted_machine& machine) {
         auto& to = draft_.emplace();
         if (auto f = shelf_.use([&](store_type& s) { return s.begin(head_, to); })) return f;
-        if (auto bad = driver::save(machine, to, saving_))
+        auto const write = [&](writer& out) {
+            auto bad = machine.save(out);
+            has_invalid_ = codecs::field_access::notes(out).has_invalid;
+            return bad;
+        };
+        if (auto bad = save_state(write, to, saving_))
             return shelf_.use([&](store_type& s) { return s.abandon(to), std::move(bad); });
-        return freezes_ ? finish() : failure{};
+        return freezes_ ? finish(machine) : failure{};
     }
-    failure finish() {
-        auto const bad = shelf_.use([&](store_type& s) -> failure {
+    failure finish(hosted_machine& machine) {
+        auto bad = shelf_.use([&](store_type& s) -> failure {
             auto [id, unfinished] = s.finish(*draft_);
             if (unfinished) return s.abandon(*draft_), std::move(unfinished);
             made_ = id;
             return {};
         });
         draft_.reset();
+        if (!bad) bad = check_loads(machine);
         if (!bad && before_.at.index) damage_ = read_before();
         return bad;
+    }
+    /// Removes the new snapshot if the machine cannot load it (rule: saved-states-load).
+    failure check_loads(hosted_machine& machine) {
+        auto const& traits = machine.traits();
+        bool const is_due = made_.digest.bytes < traits.trial_load_bytes ||
+                            (has_invalid_ && !traits.is_durable);
+        if (!is_due) return {};
+        auto bad = load_on_trial(machine);
+        // A node that stops keeps its older snapshot, and its next start tries this one.
+        if (!bad || loading_.must_end) return {};
+        static_cast<void>(shelf_.use([&](store_type& s) { return s.remove(made_); }));
+        if (bad.code == errc::machine_failed || bad.code == errc::store_version)
+            bad = {errc::machine_failed,
+                   codecs::concat({"the state machine cannot load what it has just saved: ",
+                                   bad.text,
+                                   "; the log is kept, and grows until you deploy a program "
+                                   "whose load accepts all that its save writes"})};
+        return bad;
+    }
+    failure load_on_trial(hosted_machine& machine) {
+        typename store_type::source from;
+        if (auto f = shelf_.use([&](store_type& s) { return s.pin(made_, from); })) return f;
+        auto const load = [&](reader& in, std::uint32_t v) { return machine.try_load(in, v); };
+        return load_state(from, load, loading_);
     }
     /// The log is going to be cut behind the snapshot before this one, in case that this one turns
     /// out to be damaged. So that one must be whole (rule: damaged-snapshot-is-replaced).
@@ -138,7 +172,9 @@ private:
     bool freezes_;
     job job_ = job::none;
     bool runs_ = false;
+    bool has_invalid_ = false;  ///< see codecs::save_notes
     work_progress saving_;
+    work_progress loading_;
     instant since_{};
     snapshot_head head_;
     std::optional<draft> draft_;  ///< from `save` until `finish`

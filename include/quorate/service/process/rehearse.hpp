@@ -160,6 +160,11 @@ private:
         if (auto f = rehearsals::replay(store_, log_, machine_, plan, now)) return f;
         report_.add({"replayed: ", now.results.size(), " commands, after index ", plan.begin.value,
                      " and up to index ", log_.last.value});
+        if (auto f = rehearsals::upgrade(log_, machine_)) return f;
+        report_.add({machine_.traits().is_durable
+                         ? "checked: the state machine accepts this program's level"
+                         : "checked: after an upgrade to this program's level, the state is saved "
+                           "and loaded again"});
         report_.compare_with_snapshot(now, plan.snapshot.at);
         if (before) report_.compare_with_results(now, before->checksums, flags_.compare_results);
         else if (flags_.save_results.empty()) report_.omit_results();

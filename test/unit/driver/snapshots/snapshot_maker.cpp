@@ -29,8 +29,10 @@ BOOST_AUTO_TEST_CASE(what_was_frozen_goes_when_the_store_refuses_to_begin) {
     driver::snapshot_shelf<snapshot_policies> shelf{{&store}};
     auto machine = driver::hosted_machine::host(quorate_test::counting_machine{});
     driver::snapshot_maker<snapshot_policies> maker{shelf, true};
+    auto head = testing::make_sample(10, 0, 16).head;
+    head.version = 0;  // that of the machine, which loads the snapshot on trial
     auto const make = [&] {
-        maker.begin(testing::make_sample(10, 0, 16).head, {});
+        maker.begin(head, {});
         BOOST_TEST(maker.start_job());
         maker.run(machine);
         BOOST_TEST(!quorate_test::counting_machine::frozen.expired());
