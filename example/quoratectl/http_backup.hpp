@@ -74,7 +74,7 @@ private:
     quorate::failure read_head() {
         if (auto bad = fetch(0, format::prefix_size)) return bad;
         auto const prefix = format::decode_prefix(buffer_);
-        if (!prefix || prefix->format != format::snapshot_format)
+        if (!prefix || !format::is_known_format(prefix->format))
             return damaged("a format that this version does not know");
         if (auto bad = fetch(format::prefix_size, prefix->size)) return bad;
         auto head = format::decode_head(*prefix, buffer_);

@@ -100,4 +100,13 @@ private:
 
 }  // namespace quorate::inline v1
 
+namespace quorate::inline v1::codecs {
+
+template <class Key>
+struct encoded_as<deadlines<Key>> {
+    using type = std::map<Key, cluster_time>;
+};
+
+}  // namespace quorate::inline v1::codecs
+
 #endif

@@ -60,9 +60,9 @@ public:
 
     /// The same with state machines from `make(group)`, which returns none to decline the group.
     /// It is called on the host's strand when a replica starts, and again for each snapshot that
-    /// is loaded. Those calls come on `options::disk`, possibly several at a time. If it throws,
-    /// that replica fails with machine_failed. What it refers to must live until the host has
-    /// stopped.
+    /// is loaded, also on trial after a save, and for an upgrade. Those calls come on the replica's
+    /// other executors, possibly several at a time. If it throws, the trial is skipped, or that
+    /// replica fails with machine_failed. What it refers to must live until the host has stopped.
     host(executor_type const& executor, options o, hosting::machine_maker<Machine> make)
         : engine_{engine_type::make(executor, std::move(o), replica::maker(std::move(make)))} {}
 

@@ -25,6 +25,11 @@ inline constexpr std::uint32_t with_session_window = 1U << 9U;
 /// The configuration may have zones and spares. Every program that supports witnesses supports
 /// this too, whatever its state machine, but a cluster gets it only if a node asks for it.
 inline constexpr std::uint32_t with_zones = 1U << 22U;
+/// Snapshots record the types of a state that is saved automatically. Every program since quorate
+/// 0.3 supports this, but a cluster gets it only from a state machine with such a state.
+inline constexpr std::uint32_t with_state_types = 1U << 23U;
+/// The bits that belong to no state machine. A cluster keeps them when its level is set.
+inline constexpr std::uint32_t of_library = with_zones | with_state_types;
 
 /// Does who knows `level` know all of `other`?
 constexpr bool covers(std::uint32_t level, std::uint32_t other) {
@@ -37,12 +42,12 @@ constexpr std::uint32_t common(std::uint32_t a, std::uint32_t b) {
 }
 /// Whether a program whose machine has `machine_level` can run in a cluster of this level.
 constexpr bool supports(std::uint32_t machine_level, std::uint32_t level) {
-    return covers(machine_level | with_zones, level);
+    return covers(machine_level | of_library, level);
 }
 /// What a state machine is told of the cluster's level. Machines compare it with a number of
-/// commands, so it lacks `with_zones`, unless one of the machine's `wrappers` uses that bit.
+/// commands, so it lacks the bits `of_library`, unless one of the machine's `wrappers` uses them.
 constexpr std::uint32_t for_machine(std::uint32_t level, std::uint32_t wrappers) {
-    return level & (~with_zones | wrappers);
+    return level & (~of_library | wrappers);
 }
 /// Such as "3", "3 (with sessions)" or "3 (with pipelined sessions) and zones"; `unit` follows the
 /// number.

@@ -91,11 +91,12 @@ public:
         : engine_{engine_type::make(executor, std::move(o),
                                     driver::hosted_machine::host(std::move(machine), true))} {}
     /// The same with machines from `factory()`: the first one here, and another one for each
-    /// snapshot that is loaded (a durable machine makes those by `fresh()`). The later calls come
-    /// one at a time, on `node_options::disk` if there is one, possibly while the previous machine
-    /// is running. An exception from the first call leaves this constructor; from a later one it is
-    /// a failure to load the snapshot (machine_failed). What the factory refers to must live until
-    /// the node has stopped.
+    /// snapshot that is loaded, also on trial after a save, and for an upgrade (a durable machine
+    /// makes those by `fresh()`). The later calls come one at a time, on `node_options::disk` or
+    /// `machine` if there is one, possibly while the previous machine is running. An exception from
+    /// the first call leaves this constructor. From a later one it skips the trial, or fails the
+    /// load or upgrade (machine_failed). What the factory refers to must live until the node has
+    /// stopped.
     template <machine_factory<Machine> Factory>
     node(executor_type const& executor, options o, Factory factory)
         : engine_{

@@ -67,6 +67,11 @@ struct snapshot_head {
     /// from the first configuration with a level on; 0: not counted. Nodes count the same, so they
     /// can agree where to save. (The base of a log needs no such number: a snapshot reaches it.)
     std::uint64_t payload_bytes = 0;
+    /// The structure of a state that was saved automatically, once the cluster has
+    /// `levels::with_state_types`; otherwise empty. A store keeps it, as `encode` does.
+    shared_bytes state_types{};
+
+    static constexpr std::uint32_t state_types_max = 128U << 10U;
 
     void encode(writer& out) const;
     static std::optional<snapshot_head> decode(reader& in);
@@ -74,6 +79,8 @@ struct snapshot_head {
 private:
     /// Set where `taken_at` stands: protocol version 2 reads a time there, and does not look at it.
     static constexpr std::uint64_t counts_payloads = std::uint64_t{1} << 63U;
+    /// Set in the count of configurations if `state_types` follows them.
+    static constexpr std::uint32_t has_state_types = 1U << 8U;
 };
 
 /// A part of a state, with the checksum that it has in the file and on its way to other nodes.
@@ -99,13 +106,17 @@ inline void snapshot_head::encode(writer& out) const {
     out.u64(taken_at != 0 || payload_bytes == 0 ? taken_at : payload_bytes | counts_payloads);
     out.u32(version);
     out.u32(chunk_bytes);
-    out.u32(static_cast<std::uint32_t>(base.configurations.size()));
+    out.u32(static_cast<std::uint32_t>(base.configurations.size()) |
+            (state_types.empty() ? 0 : has_state_types));
     for (auto const& c : base.configurations) {
         out.number(c.at.term);
         out.number(c.at.index);
         out.u32(static_cast<std::uint32_t>(c.payload.size()));
         out.bytes(c.payload.view());
     }
+    if (state_types.empty()) return;
+    out.u32(static_cast<std::uint32_t>(state_types.size()));
+    out.bytes(state_types.view());
 }
 
 /// Total. A configuration behind the state is refused: the log could still drop it.
@@ -121,13 +132,19 @@ inline std::optional<snapshot_head> snapshot_head::decode(reader& in) {
     }
     h.version = in.u32();
     h.chunk_bytes = in.u32();
-    auto const count = in.u32();
+    auto const flagged_count = in.u32();
+    auto const count = flagged_count & ~has_state_types;
     bool const in_bounds = 1 <= h.chunk_bytes && h.chunk_bytes <= snapshot_stores::chunk_bytes_max;
     if (!in.ok() || !in_bounds || count < 1 || 2 < count) return std::nullopt;
     for (std::uint32_t i = 0; i < count; ++i) {
         auto const t = in.number<term>();
         log_id const at{t, in.number<log_index>()};
         h.base.configurations.push_back({at, shared_bytes::copy_of(in.bytes(in.u32()))});
+    }
+    if (count != flagged_count) {
+        auto const size = in.u32();
+        if (size == 0 || state_types_max < size) return std::nullopt;
+        h.state_types = shared_bytes::copy_of(in.bytes(size));
     }
     if (!in.ok() || !h.base.is_lawful()) return std::nullopt;
     return h;

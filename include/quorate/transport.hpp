@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/certificate_status.hpp>
+#include <quorate/codecs/name_place.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
@@ -66,7 +67,12 @@ struct local_identity {
     known_types results{};
     /// A transport passes these on in `peer_identity`. With one that does not, peers know none.
     announced_addresses announced{};
-    bool knows_witnesses = true;  ///< false before protocol version 5
+    bool knows_witnesses = true;    ///< false before protocol version 5
+    bool knows_state_types = true;  ///< false before protocol version 6
+    /// codecs::type_names::encoded of its machine, or a prefix of it; empty if it is not known.
+    std::string names{};
+    /// Set only in the node's own identity, and valid until the program ends.
+    std::vector<codecs::name_place> const* own_names = nullptr;
     friend bool operator==(local_identity const&, local_identity const&) = default;
 };
 

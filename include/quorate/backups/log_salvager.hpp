@@ -18,6 +18,7 @@
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
+#include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
@@ -130,6 +131,7 @@ private:
                             : snapshots_.pin(usable_.back(), from);
             if (!why && !database_) why = driver::load(machine_, from, progress_);
             if (!why) break;
+            if (why.code == errc::wrong_policies) return {why.code, "salvage: " + why.text};
         }
         if (usable_.empty() && log_.base.index)
             return {why ? why.code : errc::store_corrupt,
@@ -229,7 +231,7 @@ private:
         head.base = std::move(base);
         head.cluster = report_.cluster;
         head.taken_at = static_cast<std::uint64_t>(std::time(nullptr));
-        head.version = traits.snapshot_version(traits.usable(turn_.past.era.level));
+        driver::describe_state(traits, turn_.past.era.level, head);
         log_stores::system_files files;
         static_cast<void>(files.remove(path));  // a crash may have left one
         snapshot_stores::file_draft<log_stores::system_files> out{files, path, head, std::nullopt};

@@ -22,6 +22,7 @@
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
+#include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
@@ -334,8 +335,9 @@ inline failure check_has_state(snapshot_id const& id, snapshot_head const& head,
 inline failure check_version(state_versions versions, snapshot_head const& head,
                              std::string const& name) {
     auto f = versions.accept(head.version);
-    if (f)
-        f.text = "restore: " + name + ": " + f.text + "; restore it with the program that wrote it";
+    if (f) f.text += "; restore it with the program that wrote it";
+    else if (versions.state) f = driver::check_state_types(*versions.state, head);
+    if (f) f.text = "restore: " + name + ": " + f.text;
     return f;
 }
 
@@ -429,7 +431,7 @@ std::pair<restored, failure> restore(state_versions versions, stream& from,
 ///
 /// Blocks the calling thread. Errors: option_invalid (the directory is not empty or not named,
 /// `witness` is set, or `skip_ahead` is too large), configuration_invalid, store_* (also of the
-/// backup; store_full: there is too little room).
+/// backup; store_full: there is too little room), wrong_policies (the state has other types).
 template <class Machine, class Policies>
 std::pair<restored, failure> restore(std::string const& path, node_options<Policies> options,
                                      quorum_of<Policies> const& alone, std::string const& address,

@@ -4,7 +4,9 @@
 #define QUORATE_BACKUPS_STATE_VERSIONS_HPP
 
 #include <cstdint>
+#include <quorate/codecs/outline.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
+#include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/failure.hpp>
 
 namespace quorate::inline v1::backups {
@@ -13,10 +15,11 @@ namespace quorate::inline v1::backups {
 struct state_versions {
     /// Returns store_version for a version that the machine cannot load.
     failure (*accept)(std::uint32_t version);
+    codecs::outline const* state = nullptr;  ///< null unless it is saved automatically
 
     template <class Machine>
     static constexpr state_versions of() {
-        return {&driver::check_state_version<Machine>};
+        return {&driver::check_state_version<Machine>, driver::state_outline<Machine>()};
     }
 };
 

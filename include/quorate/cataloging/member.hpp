@@ -191,7 +191,7 @@ private:
             .client_address = announcements::complete(announced.client, own),
             .admin_address = announcements::complete(announced.admin, own),
             .zone = options_.zone,
-            .level = host_.maker.traits->commands.level,
+            .level = host_.log->types().first_level(*host_.maker.traits),
             .groups_max = o.groups_max,
             .is_low = host_.log->space().status().level != disk_level::ample ||
                       o.live_bytes_max - o.live_bytes_max / 4 <= host_.log->figures().live_bytes,

@@ -175,6 +175,12 @@ struct shape<std::chrono::duration<Rep, Period>> : shape_of<kind::duration, 0, e
 template <class Clock, class Duration>
 struct shape<std::chrono::time_point<Clock, Duration>> : shape_of<kind::time_point, 0, Duration> {};
 
+/// A hook of the library specializes this with the type whose bytes it writes (outline.hpp).
+template <class T>
+struct encoded_as {
+    using type = T;
+};
+
 template <class T, class Indices>
 struct fields_of;
 template <class T, std::size_t... I>

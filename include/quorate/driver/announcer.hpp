@@ -115,14 +115,14 @@ public:
         std::lock_guard const lock{guard_};
         status_.configured_at = at;
         status_.level = c.era.level;
-        status_.level_known |= c.era.level & levels::with_zones;
+        status_.level_known |= c.era.level & levels::of_library;
         status_.configuration = std::move(text);
         status_.members = std::move(members);
     }
     void show_program(std::string const& version, std::uint32_t level_known) {
         std::lock_guard const lock{guard_};
         status_.program_version = version;
-        status_.level_known = level_known | (status_.level & levels::with_zones);
+        status_.level_known = level_known | (status_.level & levels::of_library);
     }
     void leave() {
         std::lock_guard const lock{guard_};

@@ -14,6 +14,8 @@
 #include <quorate/log_store.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
+#include <string>
+#include <string_view>
 #include <vector>
 
 // Hides macros of other libraries from this header.
@@ -24,6 +26,26 @@ namespace quorate::inline v1::driver {
 inline constexpr char const* changed_type_advice =
     "; start the program version that wrote it, and add a new command type instead of changing an "
     "existing one";
+
+/// The remedy if a type has changed only because it holds a struct of the library that gained
+/// fields; otherwise empty. The arguments are `type_text`s, and `recorded` is empty if unknown.
+[[gnu::cold]] inline std::string member_migration(std::string_view recorded, std::string_view own) {
+    struct grown {
+        std::string_view name, before, now;
+    };
+    static constexpr grown all[] = {
+        {"first_member", "{{u64}, string, byte}", "{{u64}, string, byte, bool, bool, string}"},
+        {"wanted_member", "{{u64}, string, {u64, u64}, byte}",
+         "{{u64}, string, {u64, u64}, byte, bool, optional<string>, optional<bool>}"}};
+    constexpr auto none = std::string_view::npos;
+    for (auto const& [name, before, now] : all)
+        if (own.find(now) != none && (recorded.empty() || recorded.find(before) != none))
+            return codecs::concat({"; quorate::", name,
+                                   " has gained fields since release 7400c5e0; for data from then,",
+                                   " replace it in your types by quorate::former_", name,
+                                   ", from <quorate/node/former_members.hpp>"});
+    return {};
+}
 
 /// Decides from the entries of a log whether this program can decode its commands
 /// (rule: types-checked-at-open).
@@ -53,16 +75,17 @@ public:
         if (undecodable_.empty()) return {};
         auto const [index, level] = undecodable_.back();
         auto const alternative = (level - 1) & levels::alternatives;
-        auto const why =
-            alternative < machine_.commands.count()
-                ? codecs::concat({"it does not decode as command type ", alternative, ", which is ",
-                                  machine_.command_text(alternative), " in this program"})
-                : codecs::concat(
-                      {"it has command type ", alternative, ", unknown to this program"});
+        bool const is_known = alternative < machine_.commands.count();
+        auto const own = is_known ? machine_.command_text(alternative) : std::string{};
+        auto const why = is_known
+                             ? codecs::concat({"it does not decode as command type ", alternative,
+                                               ", which is ", own, " in this program"})
+                             : codecs::concat({"it has command type ", alternative,
+                                               ", unknown to this program"});
         return {errc::command_not_decodable,
                 codecs::concat({"entry ", index.value,
                                 " of the log is not a valid command of this state machine: ", why,
-                                changed_type_advice})};
+                                changed_type_advice, member_migration({}, own)})};
     }
 
 private:

@@ -24,6 +24,7 @@
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
 #include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/type_record.hpp>
 #include <quorate/driver/waiters/admin_calls.hpp>
 #include <quorate/driver/waiters/call_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
@@ -134,7 +135,7 @@ public:
         // A witness cannot lead the first term (rule: witness-never-leads).
         if (options_.witness && r.call == start_call::bootstrap) r.call = start_call::join;
         if (plan.is_automatic) pilot_.get_or_make().admissions.list(plan.members);
-        identity_.begin(r.call, std::move(plan), machine_.traits().commands.level);
+        identity_.begin(r.call, std::move(plan), first_level(options_, machine_.traits()));
         show_program();
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
@@ -278,6 +279,8 @@ public:
         auto const* c = pump_.take_configuration_changed() ? raft.configuration() : nullptr;
         if (!c) return;
         network_.follow(*c, raft.configuration_id());
+        if constexpr (requires { options_.store.log->types(); })
+            options_.store.log->types().note_level(machine_.traits(), c->era.level);
         introduce();
         says_.show(*c, raft.configuration_id());
         tell(identity_.misplaced(*c));
@@ -375,7 +378,7 @@ private:
     void show_program() {
         auto const zones = identity_.wants_zones() ? levels::with_zones : 0U;
         says_.board().show_program(identity_.program_version(),
-                                   machine_.traits().commands.level | zones);
+                                   machine_.traits().level_known() | zones);
     }
     void publish_announcement() {
         show_program();

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/type_names.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/core/raft.hpp>
@@ -151,6 +152,10 @@ public:
     template <class Raft>
     local_identity introduce(Raft const& raft, machine_traits const& machine) const {
         auto const* c = raft.configuration();
+        auto commands = machine.commands;
+        // Another node may write the first configuration, with what all first members announce.
+        commands.level = c || level_most_ == 0 ? machine.level_known() : level_most_;
+        auto const* const names = machine.outlines ? &codecs::names_of(*machine.outlines) : nullptr;
         return {.self = self_,
                 .start = start_,
                 .cluster = cluster_,
@@ -162,9 +167,11 @@ public:
                 .address = address_,
                 .first_members = bootstrapping_ ? bootstrapping_->text() : first_members_,
                 .level = c ? c->era.level : 0,
-                .commands = machine.commands,
+                .commands = commands,
                 .results = machine.results,
-                .announced = announced_ ? *announced_ : announced_addresses{}};
+                .announced = announced_ ? *announced_ : announced_addresses{},
+                .names = names ? names->encoded() : std::string{},
+                .own_names = names ? &names->all() : nullptr};
     }
     /// It listens here, as others see it. That is its address, unless the list of first members has
     /// another one. A port that differs from that list is an error: nobody would reach this node,

@@ -10,6 +10,7 @@
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/crc32c.hpp>
+#include <quorate/codecs/type_names.hpp>
 #include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/failure.hpp>
@@ -61,47 +62,42 @@ struct type_kind {
     std::string (*text)(std::uint32_t alternative) = nullptr;
 };
 
-/// One file of the record. `open` and `write` block, and never run at the same time as another
-/// member function.
+/// One file of the record. Both functions block.
 template <class Files>
-class type_file {
+class record_file {
 public:
-    /// With an empty `directory` nothing is recorded.
-    type_file(Files files, std::string directory, type_kind const& kind)
-        : files_{std::move(files)}, directory_{std::move(directory)}, kind_{kind} {}
+    /// With an empty `directory` nothing is recorded. `name` must have static storage duration.
+    record_file(Files files, std::string directory, std::string_view name)
+        : files_{std::move(files)}, directory_{std::move(directory)}, name_{name} {}
 
-    /// Reads the file, and fails with wrong_policies if an alternative that both know differs. A
-    /// damaged file counts as missing: it must not lock out the right program.
-    [[gnu::cold]] failure open(incarnation store) {
+    bool is_used() const { return !directory_.empty(); }
+    std::string path() const { return codecs::concat({directory_, "/", name_}); }
+
+    /// Leaves `out` empty if there is no file. A damaged one counts as missing: it must not lock
+    /// out the right program.
+    [[gnu::cold]] failure read(incarnation store, std::vector<recorded_types::alternative>& out) {
         store_ = store;
-        if (directory_.empty()) return {};
-        std::vector<std::byte> bytes;
-        if (auto f = read(bytes)) return f;
-        auto const found = recorded_types_from(bytes);
-        if (!found || found->store != store) return {};
-        auto const& own = kind_.fingerprints;
-        for (auto const& recorded : found->alternatives) {
-            if (count_ == own.size()) break;
-            if (recorded.fingerprint != own[count_]) return differs(count_, recorded.text);
-            ++count_;
-        }
+        if (!is_used()) return {};
+        std::vector<std::string> names;
+        auto listed = files_.list(directory_, names);
+        if (listed.code == errc::store_not_found) directory_.clear();  // the log is elsewhere
+        else if (listed) return listed;
+        if (std::ranges::find(names, name_) == names.end()) return {};
+        typename Files::file file;
+        std::uint64_t size = 0;
+        std::size_t got = 0;
+        if (auto f = files_.open(path(), log_stores::file_mode::read, file)) return f;
+        if (auto f = files_.size(file, size)) return f;
+        std::vector<std::byte> bytes(static_cast<std::uint32_t>(std::min(size, bytes_max)));
+        if (auto f = files_.read(file, 0, bytes, got)) return f;
+        auto found = recorded_types_from(bytes_view{bytes}.first(got));
+        if (found && found->store == store) out = std::move(found->alternatives);
         return {};
     }
-    bool has_matched() const { return count_ != 0; }
-
-    /// True if `write` must follow, because fewer than `count` alternatives are recorded.
-    bool extend_to(std::uint32_t count) {
-        wanted_ = count;
-        return is_due();
-    }
-    /// Replaces the file atomically and durably, if it lacks alternatives. After a failure the old
-    /// file or the new one is there.
-    [[gnu::cold]] failure write() {
-        if (!is_due()) return {};
-        recorded_types types{store_, {}};
-        for (std::uint32_t i = 0; i < wanted_; ++i)
-            types.alternatives.push_back({kind_.fingerprints[i], kind_.text(i)});
-        auto const bytes = to_bytes(types);
+    /// Replaces the file atomically and durably. After a failure the old file or the new one is
+    /// there.
+    [[gnu::cold]] failure write(std::vector<recorded_types::alternative> all) {
+        auto const bytes = to_bytes({store_, std::move(all)});
         bytes_view const parts[] = {bytes};
         auto const draft = path() + ".new";
         static_cast<void>(files_.remove(draft));  // a crash may have left one
@@ -112,56 +108,128 @@ public:
             if (auto f = files_.sync(file)) return f;
         }
         if (auto f = files_.rename(draft, path())) return f;
-        if (auto f = files_.sync_directory(directory_)) return f;
-        count_ = wanted_;
-        return {};
+        return files_.sync_directory(directory_);
     }
 
 private:
     static constexpr std::uint64_t bytes_max = 16U << 20U;
 
-    bool is_due() const { return !directory_.empty() && count_ < wanted_; }
-    std::string_view file_name() const {
-        return kind_.is_result ? "result_types" : "command_types";
-    }
-    std::string path() const { return codecs::concat({directory_, "/", file_name()}); }
-    /// No bytes if there is no file.
-    failure read(std::vector<std::byte>& bytes) {
-        std::vector<std::string> names;
-        auto listed = files_.list(directory_, names);
-        if (listed.code == errc::store_not_found) directory_.clear();  // the log is elsewhere
-        else if (listed) return listed;
-        if (std::ranges::find(names, file_name()) == names.end()) return {};
-        typename Files::file file;
-        std::uint64_t size = 0;
-        std::size_t got = 0;
-        if (auto f = files_.open(path(), log_stores::file_mode::read, file)) return f;
-        if (auto f = files_.size(file, size)) return f;
-        bytes.resize(static_cast<std::uint32_t>(std::min(size, bytes_max)));
-        auto f = files_.read(file, 0, bytes, got);
-        bytes.resize(got);
-        return f;
-    }
-    failure differs(std::uint32_t alternative, std::string const& recorded) const {
-        auto const own = kind_.text(alternative);
-        if (kind_.is_result)
-            return {errc::wrong_policies,
-                    codecs::concat({"the result type is ", own, " in this program, but ", path(),
-                                    " says that sessions store results of type ", recorded}) +
-                        "; start the program version that wrote it. A result type can only change "
-                        "by appending alternatives to a variant"};
-        return {errc::wrong_policies,
-                codecs::concat({"command type ", alternative, " is ", own, " in this program, but ",
-                                path(), " says that the log was written with ", recorded,
-                                changed_type_advice})};
-    }
-
     Files files_;
     std::string directory_;
-    type_kind kind_;
+    std::string_view name_;
     incarnation store_;
+};
+
+/// The structure of the commands, or of the result. `open` and `write` block, and never run at the
+/// same time as another member function.
+template <class Files>
+class type_file {
+public:
+    /// With an empty `directory` nothing is recorded.
+    type_file(Files files, std::string directory, type_kind const& kind)
+        : file_{std::move(files), std::move(directory),
+                kind.is_result ? "result_types" : "command_types"},
+          kind_{kind} {}
+
+    /// Reads the file, and fails with wrong_policies if an alternative that both know differs.
+    [[gnu::cold]] failure open(incarnation store) {
+        std::vector<recorded_types::alternative> found;
+        if (auto f = file_.read(store, found)) return f;
+        auto const& own = kind_.fingerprints;
+        for (auto const& recorded : found) {
+            if (count_ == own.size()) break;
+            if (recorded.fingerprint != own[count_]) return differs(count_, recorded.text);
+            ++count_;
+        }
+        return {};
+    }
+    /// How many alternatives are recorded.
+    std::uint32_t count() const { return count_; }
+
+    /// True if `write` must follow, because fewer than `count` alternatives are recorded.
+    bool extend_to(std::uint32_t count) {
+        wanted_ = count;
+        return is_due();
+    }
+    /// Replaces the file, if it lacks alternatives.
+    [[gnu::cold]] failure write() {
+        if (!is_due()) return {};
+        std::vector<recorded_types::alternative> all;
+        all.reserve(wanted_);
+        for (std::uint32_t i = 0; i < wanted_; ++i)
+            all.push_back({kind_.fingerprints[i], kind_.text(i)});
+        if (auto f = file_.write(std::move(all))) return f;
+        count_ = wanted_;
+        return {};
+    }
+
+private:
+    bool is_due() const { return file_.is_used() && count_ < wanted_; }
+    failure differs(std::uint32_t alternative, std::string const& recorded) const {
+        auto const own = kind_.text(alternative);
+        auto const migration = member_migration(recorded, own);
+        if (kind_.is_result)
+            return {
+                errc::wrong_policies,
+                codecs::concat({"the result type is ", own, " in this program, but ", file_.path(),
+                                " says that sessions store results of type ", recorded}) +
+                    (!migration.empty()
+                         ? migration
+                         : "; start the program version that wrote it. A result type can only "
+                           "change by appending alternatives to a variant")};
+        return {errc::wrong_policies,
+                codecs::concat({"command type ", alternative, " is ", own, " in this program, but ",
+                                file_.path(), " says that the log was written with ", recorded,
+                                migration.empty() ? changed_type_advice : migration})};
+    }
+
+    record_file<Files> file_;
+    type_kind kind_;
     std::uint32_t count_ = 0;   ///< alternatives that are recorded
     std::uint32_t wanted_ = 0;  ///< alternatives that `write` records
+};
+
+/// The places of the names in the recorded types (rule: stored-bytes-keep-their-type). Both
+/// functions block. `own` has the places that this program has for those types.
+template <class Files>
+class name_file {
+public:
+    name_file(Files files, std::string directory)
+        : file_{std::move(files), std::move(directory), "type_names"} {}
+
+    /// Fails with wrong_policies if a name has moved. `own` is empty if no types are recorded, and
+    /// then an old file does not count.
+    [[gnu::cold]] failure open(incarnation store, std::span<codecs::name_place const> own) {
+        std::vector<recorded_types::alternative> found;
+        if (auto f = file_.read(store, found)) return f;
+        for (auto const& each : found)
+            recorded_.push_back({static_cast<std::uint32_t>(each.fingerprint >> 8U),
+                                 static_cast<std::uint8_t>(each.fingerprint)});
+        auto const* const moved = codecs::find_moved(own, recorded_);
+        if (!moved) return {};
+        return {errc::wrong_policies,
+                codecs::concat({moved->path, " has moved in this program, says ", file_.path(),
+                                ", so the log would be misread; restore the earlier order, and "
+                                "only append new commands and enumerators"})};
+    }
+    bool is_used() const { return file_.is_used(); }
+    bool has(std::span<codecs::name_place const> own) const {
+        return std::ranges::equal(own, recorded_);
+    }
+    [[gnu::cold]] failure write(std::vector<codecs::name_place> own) {
+        if (!is_used() || has(own)) return {};
+        std::vector<recorded_types::alternative> all;
+        all.reserve(own.size());
+        for (auto const& p : own)
+            all.push_back({(std::uint64_t{p.key} << 8U) | p.position, p.path});
+        if (auto f = file_.write(std::move(all))) return f;
+        recorded_ = std::move(own);
+        return {};
+    }
+
+private:
+    record_file<Files> file_;
+    std::vector<codecs::name_place> recorded_;
 };
 
 /// The record of one directory. `open` and `write` block, and never run at the same time as another
@@ -175,15 +243,21 @@ public:
           commands_{files, directory, {false, machine.commands.upto, machine.command_text}},
           results_{files,
                    machine.stored_result_text ? directory : std::string{},
-                   {true, machine.results.upto, machine.stored_result_text}} {}
+                   {true, machine.results.upto, machine.stored_result_text}},
+          names_{files, machine.outlines ? directory : std::string{}} {}
 
     /// Fails with wrong_policies if a recorded type differs from this program's.
     [[gnu::cold]] failure open(incarnation store) {
         if (auto f = commands_.open(store)) return f;
-        return results_.open(store);
+        if (auto f = results_.open(store)) return f;
+        // Later commands count too: a recorded one may have moved there.
+        auto const own = names_upto(has_matched() ? ~0U : 0U, results_.count() != 0 ? ~0U : 0U);
+        if (auto f = names_.open(store, own)) return f;
+        lacks_names_ = names_.is_used() && !names_.has(names_in_use());
+        return {};
     }
     /// After `open`: did the record confirm this program's command types?
-    bool has_matched() const { return commands_.has_matched(); }
+    bool has_matched() const { return commands_.count() != 0; }
 
     /// Call it once the log has a command that was written with this program's types; a record
     /// made earlier could be that of a wrong program. True if `write` must follow. Alternatives
@@ -194,18 +268,41 @@ public:
         auto const usable = count == machine_.commands.count() ? machine_.results.count() : 1U;
         bool const lacks_results =
             results_.extend_to((level & levels::with_sessions) != 0 ? usable : 0U);
-        return commands_.extend_to(count) || lacks_results;
+        return commands_.extend_to(count) || lacks_results || lacks_names_;
     }
     [[gnu::cold]] failure write() {
+        lacks_names_ = names_.is_used();
         if (auto f = commands_.write()) return f;
-        return results_.write();
+        if (auto f = results_.write()) return f;
+        if (auto f = names_.write(names_in_use())) return f;
+        lacks_names_ = false;
+        return {};
     }
 
 private:
+    std::vector<codecs::name_place> names_upto(std::uint32_t commands,
+                                               std::uint32_t results) const {
+        if (!machine_.outlines) return {};
+        return codecs::names_of(*machine_.outlines).in_use(commands, results);
+    }
+    std::vector<codecs::name_place> names_in_use() const {
+        return names_upto(commands_.count(), results_.count());
+    }
+
     machine_traits const& machine_;
     type_file<Files> commands_;
     type_file<Files> results_;
+    name_file<Files> names_;
+    bool lacks_names_ = false;  ///< their file is missing, or has other names
 };
+
+/// The highest level with which a node of these options begins a cluster.
+template <class Options>
+std::uint32_t first_level([[maybe_unused]] Options const& o, machine_traits const& machine) {
+    if constexpr (requires { o.store.log->types(); })
+        return o.store.log->types().first_level(machine);
+    else return machine.level_known();
+}
 
 /// For a node whose log is not in a directory of a real file system.
 struct no_type_record {

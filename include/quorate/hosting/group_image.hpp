@@ -44,7 +44,7 @@ struct group_image {
     static std::uint64_t weight_of(base_state const& state) {
         if (!state) return 0;
         constexpr std::uint64_t fixed_fields = 128;
-        auto bytes = fixed_fields + state->id().digest.bytes;
+        auto bytes = fixed_fields + state->id().digest.bytes + state->head().state_types.size();
         for (auto const& c : state->head().base.configurations) bytes += c.payload.size();
         return bytes;
     }

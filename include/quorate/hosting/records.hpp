@@ -51,6 +51,7 @@ enum class kind : std::uint8_t {
     reset,
     state,
     catalog,
+    typed_state,  ///< a `state` with snapshot_head::state_types, which earlier releases cannot read
 };
 
 /// The host was opened. This is the only record of group 0.
@@ -170,7 +171,7 @@ inline void encode(writer& out, group_id group, reset const& r) {
     put_base(out, r.to);
 }
 inline void encode(writer& out, group_id group, state r) {
-    put_head(out, group, kind::state);
+    put_head(out, group, r.head().state_types.empty() ? kind::state : kind::typed_state);
     r.head().encode(out);
     out.u32(static_cast<std::uint32_t>(r.id().digest.bytes));
     snapshot_chunk c;
@@ -255,7 +256,7 @@ inline void get_joined(reader& in, record& out) {
 inline failure decode(reader& in, record& out) {
     out.group = in.number<group_id>();
     auto const k = static_cast<kind>(in.u8());
-    if (kind::catalog < k)
+    if (kind::typed_state < k)
         return {errc::store_version,
                 codecs::concat({"a record has the unknown kind ", static_cast<std::uint8_t>(k)})};
     auto& c = out.content;
@@ -275,14 +276,18 @@ inline failure decode(reader& in, record& out) {
         case kind::truncate: c = truncate{in.number<log_index>()}; break;
         case kind::compact: c = compact{get_base(in)}; break;
         case kind::reset: c = reset{get_base(in)}; break;
-        case kind::state: c = get_state(in); break;
+        case kind::state:
+        case kind::typed_state: c = get_state(in); break;
         case kind::catalog:
             c = catalog{out.group, shared_bytes::copy_of(in.bytes(in.u32()))};
             break;
         default: in.fail();
     }
-    if (auto const* const s = std::get_if<state>(&c); s && in.ok())
-        if (s->id().at == pending_change_base) c = get_pending_change(in, s->head().base);
+    if (auto const* const s = std::get_if<state>(&c); s && in.ok()) {
+        if (s->head().state_types.empty() != (k == kind::state)) in.fail();
+        else if (k == kind::state && s->id().at == pending_change_base)
+            c = get_pending_change(in, s->head().base);
+    }
     if (!in.ok() || (k == kind::start) == static_cast<bool>(out.group))
         return {errc::store_corrupt, "a record is malformed"};
     return {};

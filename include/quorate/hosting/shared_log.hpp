@@ -21,6 +21,7 @@
 #include <quorate/driver/alarm.hpp>
 #include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/context_link.hpp>
+#include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/sync_signal.hpp>
 #include <quorate/failure.hpp>
@@ -37,10 +38,12 @@
 #include <quorate/hosting/replica_directories.hpp>
 #include <quorate/hosting/shared_type_record.hpp>
 #include <quorate/hosting/sync_waiters.hpp>
+#include <quorate/known_types.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/log_stores/shared.hpp>
 #include <quorate/log_stores/wal.hpp>
+#include <quorate/membership/era.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/options_of.hpp>
 #include <quorate/snapshot_store.hpp>
@@ -129,9 +132,27 @@ public:
 
     incarnation store() const { return store_; }
     start_number start() const { return start_; }
-    /// Opens `types()`; see shared_type_record::open. Blocks while it reads two small files.
-    failure check_types(driver::machine_traits const& machine) {
-        return types_.open(settings_.store.files, settings_.store.directory, machine, store_);
+    /// Opens `types()`; see shared_type_record::open. It also compares the state's types with the
+    /// snapshots in the log, and with a few in files: no group may run a wrong program, and save
+    /// a state that the right one would refuse. Blocks while it reads a few small files.
+    [[gnu::cold]] failure check_types(driver::machine_traits const& machine) {
+        auto bad = types_.open(settings_.store.files, settings_.store.directory, machine, store_);
+        unsigned files_left = 8;
+        journal_.images().for_each([&](group_image const& image) {
+            auto const& configurations = image.log.outline().configurations;
+            if (bad || image.group == catalog().group || configurations.empty()) return;
+            auto const level = membership::era_of(configurations.back().payload.view()).level;
+            types_.note_level(machine, level);
+            if (!machine.state || (level & levels::with_state_types) == 0) return;
+            if (image.state) {
+                bad = driver::check_state_types(machine, image.state->head());
+            } else if (image.log.base().index && files_left != 0) {
+                --files_left;
+                bad = check_snapshot_file(image.group, machine);
+            }
+            if (bad) bad.text = codecs::concat({"group ", image.group.value, ": ", bad.text});
+        });
+        return bad;
     }
     shared_type_record<files_type>& types() { return types_; }
     /// One line for the operator, such as that a torn tail was cut; mostly empty.
@@ -308,6 +329,17 @@ private:
     image_pointer find(group_id group) const {
         return is_open_ ? journal_.images().find(group) : nullptr;
     }
+    /// Any other fault is left to the group's node, which may be able to repair it. Blocks.
+    failure check_snapshot_file(group_id group, driver::machine_traits const& machine) {
+        auto const bad = driver::guarded("the file policy", [&] {
+            group_snapshots snapshots{snapshot_options(group)};
+            auto const whole = snapshots.open().first.whole;
+            typename group_snapshots::source newest;
+            if (whole.empty() || snapshots.pin(whole.back(), newest)) return failure{};
+            return driver::check_state_types(machine, newest.head());
+        });
+        return bad.code == errc::wrong_policies ? bad : failure{};
+    }
     bool is_closing() const { return !on_close_.empty(); }
     template <class Event>
     void tell(Event const& e) {
@@ -370,9 +402,10 @@ private:
         bool const is_idle = disk_.call() == disk_call::none;
         bool const has_commits = is_open_ && journal_.has_new_commits();
         if (has_commits && is_idle) mark_due_ = std::min(mark_due_, now + quiet_time);
-        bool const has_work = is_open_ && !failed_ &&
-                              (journal_.has_records() || (journal_.is_cleaning() && !is_closing()) ||
-                               (has_commits && (mark_due_ <= now || is_closing())));
+        bool const has_work =
+            is_open_ && !failed_ &&
+            (journal_.has_records() || (journal_.is_cleaning() && !is_closing()) ||
+             (has_commits && (mark_due_ <= now || is_closing())));
         if (has_work && is_idle) journal_.hand_over(disk_.store());
         if (is_closing() && !directories_.is_removing() && !space().is_measuring()) {
             bool const is_synced = is_idle && (failed_ || !disk_.store().staged());

@@ -76,6 +76,17 @@ public:
     replica_view view(driver::machine_traits const& machine) {
         return replica_view{*this, machine.fingerprint == fingerprint_};
     }
+    /// A group of this host has this level. Call it on the strand.
+    void note_level(driver::machine_traits const& machine, std::uint32_t level) {
+        if (machine.fingerprint != fingerprint_) return;
+        ((level & levels::with_state_types) != 0 ? has_upgraded_group_ : has_old_group_) = true;
+    }
+    /// The highest level for a new group. While this host could still return to an earlier release,
+    /// a creation must not prevent that. Call it on the strand.
+    std::uint32_t first_level(driver::machine_traits const& machine) const {
+        return has_old_group_ && !has_upgraded_group_ ? machine.commands.level
+                                                      : machine.level_known();
+    }
     /// A write counts as begun while it still waits for a thread. May be called from any thread.
     std::uint64_t writes_begun() const { return writes_begun_; }
     std::uint64_t writes_ended() const { return writes_ended_; }
@@ -99,6 +110,8 @@ private:
     std::atomic<std::uint64_t> writes_begun_{0};
     std::atomic<std::uint64_t> writes_ended_{0};
     std::uint64_t fingerprint_ = 0;  ///< of the program's state machine
+    bool has_old_group_ = false;     ///< one without `levels::with_state_types`
+    bool has_upgraded_group_ = false;
 };
 
 }  // namespace quorate::inline v1::hosting

@@ -34,9 +34,9 @@
 namespace quorate::inline v1::log_stores {
 
 /// The blocking half of the write-ahead log: the stream on the disk. `wal` calls it on the disk's
-/// executor, but for `submit`, `submit_next`, `confirm` and `save_commit`, and never twice at once. Invariant:
-/// once `sync` has failed, nothing is written any more, and every call gives that failure
-/// (rule: failed-sync-is-final; Z11).
+/// executor, but for `submit`, `submit_next`, `confirm` and `save_commit`, and never twice at once.
+/// Invariant: once `sync` has failed, nothing is written any more, and every call gives that
+/// failure (rule: failed-sync-is-final; Z11).
 template <class Files>
 class disk_log {
 public:
@@ -61,8 +61,8 @@ public:
         return f;
     }
     /// Makes the records durable, in order. Without any it writes a durable mark, if the last batch
-    /// lacks one or the commit index has risen. After store_shortage the same call goes on where it stopped
-    /// (rule: shortage-is-no-damage).
+    /// lacks one or the commit index has risen. After store_shortage the same call goes on where it
+    /// stopped (rule: shortage-is-no-damage).
     failure sync(std::span<staged_record const> records);
     /// Begins the `sync` of these records as one direct write, without waiting. False if none was
     /// begun. Unless `confirm` gives true, `sync` must follow with the same records, and goes on

@@ -110,8 +110,8 @@ template <term_policy Terms, class Quorum>
                                                             electorate<Quorum> const& next,
                                                             membership::era era = {}) {
     assert(!now.target);
-    // A program that does not use zones need not know that its cluster does.
-    if (era.level != 0) era.level |= now.era.level & levels::with_zones;
+    // A program that does not use these features need not know that its cluster does.
+    if (era.level != 0) era.level |= now.era.level & levels::of_library;
     auto const refused = [](char const* why) { return failure{errc::configuration_invalid, why}; };
     struct place {
         node_id id;

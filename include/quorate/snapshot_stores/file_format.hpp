@@ -24,6 +24,8 @@ namespace quorate::inline v1::snapshot_stores {
 
 inline constexpr std::uint64_t snapshot_magic = 0x706E732E726F7571U;  // "quor.snp"
 inline constexpr std::uint32_t snapshot_format = 1;
+/// The format of a file whose head has `state_types`.
+inline constexpr std::uint32_t typed_snapshot_format = 2;
 /// The magic, the format, the size of the head that follows, and the head's checksum.
 inline constexpr std::size_t prefix_size = 20;
 /// In bytes. A size is checked against it before memory is taken.
@@ -47,22 +49,34 @@ inline std::optional<file_prefix> decode_prefix(bytes_view bytes) {
     return p;
 }
 
+constexpr bool is_known_format(std::uint32_t format) {
+    return format == snapshot_format || format == typed_snapshot_format;
+}
+inline std::uint32_t format_of(snapshot_head const& h) {
+    return h.state_types.empty() ? snapshot_format : typed_snapshot_format;
+}
+/// Each format after the first seeds it with its number. An earlier release can then tell a newer
+/// file from a damaged one.
+inline std::uint32_t head_checksum(std::uint32_t format, bytes_view body) {
+    return codecs::crc32c(format == snapshot_format ? 0 : format, body);
+}
+
 /// With its prefix.
 inline void encode_head(writer& out, snapshot_head const& h) {
     writer body;
     h.encode(body);
     out.u64(snapshot_magic);
-    out.u32(snapshot_format);
+    out.u32(format_of(h));
     out.u32(static_cast<std::uint32_t>(body.size()));
-    out.u32(codecs::crc32c(0, body.view()));
+    out.u32(head_checksum(format_of(h), body.view()));
     out.bytes(body.view());
 }
-/// Total: nothing unless this is the head that the prefix speaks of.
+/// Total: nothing unless this is the head that the prefix speaks of. Its `format` is not checked.
 inline std::optional<snapshot_head> decode_head(file_prefix const& p, bytes_view body) {
-    if (body.size() != p.size || codecs::crc32c(0, body) != p.checksum) return std::nullopt;
+    if (body.size() != p.size) return std::nullopt;
     reader in{body};
     auto h = snapshot_head::decode(in);
-    if (!in.done()) return std::nullopt;
+    if (!h || !in.done() || head_checksum(format_of(*h), body) != p.checksum) return std::nullopt;
     return h;
 }
 

@@ -49,15 +49,15 @@ failure read_head(ReadNext read_next, std::string const& path, snapshot_head& ou
     if (!prefix) return damaged("not a snapshot or backup, or its header is damaged");
     if (auto f = read_next(prefix->size, bytes)) return f;
     auto head = decode_head(*prefix, bytes);
-    bool const is_known = prefix->format == snapshot_format;
     // The checksum of a later version begins with another number. So if all else is of this
     // version, the disk has changed the number, and others can repair what is lost.
-    if (!head && !is_known)
-        return {errc::store_version,
-                codecs::concat({path, ": format version ", prefix->format,
-                                " is not supported (this program reads version ", snapshot_format,
-                                "); use the program that wrote it"})};
-    if (!head || !is_known) return damaged("the header is damaged");
+    if (!head && !is_known_format(prefix->format))
+        return {
+            errc::store_version,
+            codecs::concat({path, ": format version ", prefix->format,
+                            " is not supported (this program reads versions ", snapshot_format,
+                            " and ", typed_snapshot_format, "); use the program that wrote it"})};
+    if (!head || prefix->format != format_of(*head)) return damaged("the header is damaged");
     out = std::move(*head);
     layout = {prefix_size + prefix->size, out.chunk_bytes};
     return {};

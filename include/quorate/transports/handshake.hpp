@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/name_place.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -52,7 +53,8 @@ inline peer_identity to_peer(local_identity const& who, std::string answered_at 
         {printable(who.announced.client), printable(who.announced.admin),
          printable(who.announced.version), printable(who.announced.zone), who.announced.autopilot,
          who.announced.leader, printable(who.announced.leader_address)},
-        who.knows_witnesses};
+        who.knows_witnesses,
+        who.knows_state_types};
 }
 
 /// Which node somebody says to be, or whom a dialler wants to reach.
@@ -130,10 +132,24 @@ inline failure check_types(local_identity const& self, local_identity const& oth
             errc::wrong_policies,
             both +
                 ": built with different command or result types; run compatible programs on both"};
+    if (auto const* const moved =
+            self.own_names ? codecs::find_moved(*self.own_names, codecs::decode_places(other.names))
+                           : nullptr)
+        return {errc::wrong_policies,
+                codecs::concat({both, ": ", moved->path,
+                                " has different positions in their programs; restore the earlier "
+                                "order of commands, fields and enumerators"})};
     auto const supports = [&](local_identity const& one) {
         auto const zones = one.knows_witnesses ? levels::with_zones : 0U;
-        return levels::covers(one.commands.level | zones, newest.level);
+        auto const state_types = one.knows_state_types ? levels::with_state_types : 0U;
+        return levels::covers(one.commands.level | zones | state_types, newest.level);
     };
+    if (by_level && !supports(other) && other.knows_witnesses &&
+        levels::covers(other.commands.level | levels::of_library, newest.level))
+        return {errc::wrong_policies,
+                codecs::concat({name_of(other),
+                                " runs a version of quorate that is too old for this cluster; "
+                                "start a newer program there"})};
     for (local_identity const* one : {&self, &other})
         if (by_level && !supports(*one))
             return {errc::wrong_policies,

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/crc32c.hpp>
+#include <quorate/codecs/name_place.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/errc.hpp>
@@ -119,6 +120,10 @@ enum class handshake_kind : std::uint8_t {
     out.u8(a.autopilot ? 1 : 0);
     out.number(a.leader);
     out.text(std::string_view{a.leader_address}.substr(0, peer_address_size_max));
+    if (h.versions.most < 6) return;
+    constexpr auto unit = codecs::name_place_bytes;
+    auto const room = handshake_payload_max - std::min(handshake_payload_max, out.size() + 4);
+    out.text(std::string_view{h.sender.names}.substr(0, room / unit * unit));
 }
 
 inline std::string read_text(reader& in, std::size_t size_max) {
@@ -170,6 +175,9 @@ inline std::string read_text(reader& in, std::size_t size_max) {
         a.leader = in.number<node_id>();
         a.leader_address = read_text(in, peer_address_size_max);
     }
+    h.sender.knows_state_types = 6 <= h.versions.most;
+    if (6 <= h.versions.most) h.sender.names = read_text(in, handshake_payload_max);
+    if (h.sender.names.size() % codecs::name_place_bytes != 0) in.fail();
     // A later version may say more behind this. An older one can accept or refuse without knowing
     // what that is.
     if (h.versions.most <= protocol_version && in.remaining() != 0) in.fail();

@@ -30,9 +30,10 @@ namespace wire {
 /// The versions of the protocol, and what each has more than the one before: 2 is that of 9c4148f;
 /// 3 has `forward_reply::at`, `timeout_now::given_up`, `heartbeat_reply::state`, and errors of
 /// which the reader need not know the number; 4 has the announced addresses in the handshake, and
-/// the messages of 3; 5 has the program's version in the handshake, and witnesses.
+/// the messages of 3; 5 has the program's version in the handshake, and witnesses; 6 has the
+/// places of names in the handshake.
 inline constexpr std::uint16_t oldest_version = 2;
-inline constexpr std::uint16_t newest_version = 5;
+inline constexpr std::uint16_t newest_version = 6;
 inline constexpr errc newest_error = errc::position_unknown;
 
 template <class Io, class... Fields>

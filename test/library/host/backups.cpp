@@ -32,6 +32,22 @@ struct signed_numbers : numbers {
     static bool frees_space(command n) { return n == 0; }
     result apply(command n) { return numbers::apply(static_cast<std::uint64_t>(n)); }
 };
+struct sum_first {
+    std::uint64_t sum, calls;
+};
+struct calls_first {
+    std::uint64_t calls, sum;
+};
+template <class State>
+struct counts {
+    using command = std::uint64_t;
+    using result = std::uint64_t;
+    result apply(command n) {
+        state.sum += n;
+        return ++state.calls;
+    }
+    State state{};
+};
 /// Changes its state before it throws.
 struct superstitious_numbers : numbers {
     result apply(command n) {
@@ -213,6 +229,32 @@ BOOST_FIXTURE_TEST_CASE(a_host_with_a_changed_command_type_does_not_open, fixtur
     BOOST_TEST(fails(salvaged.second, errc::wrong_policies, "command type 0 is i64"));
     BOOST_REQUIRE(!open(1));
     BOOST_TEST(read(1, {2}).all.contains(2));
+}
+
+// (rule: stored-bytes-keep-their-type)
+BOOST_AUTO_TEST_CASE(a_host_whose_state_has_other_fields_does_not_open) {
+    for (std::uint64_t const small_max : {0U, 4096U}) {  // in a file, and in the shared log
+        fleet<default_policies, counts<sum_first>> f;
+        auto options = host_options<>{};
+        f.configure = [&](auto& o) {
+            o.node.snapshot_log_bytes = 1024;
+            o.small_state_bytes_max = small_max;
+            options = o;
+        };
+        f.open_all(1);
+        BOOST_REQUIRE(
+            !completed([&](auto h) { f.at(1).async_create({2}, f.members({1}), std::move(h)); }));
+        BOOST_REQUIRE(eventually([&] {
+            auto group = f.at(1).find({2});
+            completed([&](auto h) { group->async_propose(5, std::move(h)); });
+            return !!group->status().base;
+        }));
+        BOOST_REQUIRE(!f.stop(1));
+        host<counts<calls_first>> changed{f.context.get_executor(), options};
+        BOOST_TEST(!!completed([&](auto h) { changed.async_open(std::move(h)); }));
+        BOOST_TEST(fails(changed.status().failure, errc::wrong_policies, "state.calls has moved"));
+        BOOST_TEST(!f.open(1));
+    }
 }
 
 BOOST_FIXTURE_TEST_CASE(a_group_is_salvaged_without_the_command_that_throws, fixture) {

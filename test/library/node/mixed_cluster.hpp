@@ -111,7 +111,7 @@ public:
     /// Returns when the leader has appended the upgrade's entry.
     void begin_upgrade(std::uint64_t id, std::uint32_t level) {
         request_upgrade(id, level);
-        await([&] { return status(id).level == level; });
+        await([&] { return quorate::levels::for_machine(status(id).level, 0) == level; });
     }
     void upgrade(std::uint32_t level) {
         begin_upgrade(leader(), level);

@@ -272,6 +272,7 @@ BOOST_AUTO_TEST_CASE(a_lost_disk_is_replaced_while_the_cluster_is_exposed) {
 
 // (rule: all-know-the-level)
 BOOST_AUTO_TEST_CASE(the_level_does_not_depend_on_the_program_of_the_witness) {
+    constexpr auto typed = quorate::levels::with_state_types;
     basic_witness_cluster<test_policies, new_shop> c;
     auto const ignore = [](error_code, quorate::start_report const&) {};
     std::optional<quorate::node<old_shop, test_policies>> server, witness;
@@ -279,12 +280,12 @@ BOOST_AUTO_TEST_CASE(the_level_does_not_depend_on_the_program_of_the_witness) {
     witness.emplace(c.context.get_executor(), c.options_of(3)).async_join(ignore);
     c.try_bootstrap(1, c.first_members());
     c.await_protection();
-    BOOST_TEST(c.look(1).level == 1U);
+    BOOST_TEST(c.look(1).level == (1 | typed));
     server.reset();
     c.open(2);
     c.await_protection();
     auto const report = c.look(1);
-    BOOST_TEST(report.level_possible == 2U);
+    BOOST_TEST(report.level_possible == (2 | typed));
     BOOST_TEST(!report.members[2].level_known);
 
     auto w = report.wanted();
@@ -293,7 +294,7 @@ BOOST_AUTO_TEST_CASE(the_level_does_not_depend_on_the_program_of_the_witness) {
     witness->async_change_membership(w, refused.handler());
     BOOST_TEST(c.await(refused).ec == errc::not_leader);
     BOOST_TEST(!c.try_change(1, w).ec);
-    c.await([&] { return witness->status().level == 2; });
+    c.await([&] { return witness->status().level == (2 | typed); });
 
     witness.reset();
     c.stop(2);

@@ -44,9 +44,9 @@ BOOST_AUTO_TEST_CASE(the_bytes_are_those_of_the_documented_format) {
                "a618c5805100000004000c00510000000000000000000000" + hosts +
                    "0700000000000000080000000000000000");
     BOOST_TEST(head_of(parcel_of(hello_of(replica_identity(2), 7))) ==
-               "75af5f4f2a01000004000b00480000000000000000000000" + hosts + "0700000000000000");
+               "7ef828962e01000004000b00480000000000000000000000" + hosts + "0700000000000000");
     BOOST_TEST(head_of(parcel_of(answer_of(replica_identity(2), 7))) ==
-               "b5f6de213301000004000c00510000000000000000000000" + hosts +
+               "ff4f5c493701000004000c00510000000000000000000000" + hosts +
                    "0700000000000000000000000000000000");
     parcel pulse = parcel_of({{7}, introduction::absent{}});
     pulse.message.body = messages::heartbeat{};

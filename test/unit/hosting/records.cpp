@@ -71,6 +71,8 @@ BOOST_AUTO_TEST_CASE(records_have_the_documented_bytes) {
           "1100000000000000 05 0100000000000000 0200000000000000"
           "0300000000000000 0400000000000000");
     check({17}, records::joined{{9}}, "1100000000000000 06 0900000000000000");
+    check({17}, records::commit{2, {9}},
+          "1100000000000000 06 fdffffffffffffff 1100000000000000 06 0900000000000000");
     check({17}, cluster_id{5, 6}, "1100000000000000 07 0500000000000000 0600000000000000");
     entry_runs const runs{testing::make_run(1, 7, 1, 3), testing::make_run(2, 8, 2, 0)};
     check({17}, runs,
@@ -113,7 +115,7 @@ BOOST_AUTO_TEST_CASE(what_is_no_record_is_refused) {
     BOOST_TEST((verdict_on(head({1}, 0)) == errc::store_corrupt));
     BOOST_TEST((verdict_on(head({1}, 1)) == errc::store_corrupt));  // start of a group
     BOOST_TEST((verdict_on(head({0}, 4)) == errc::store_corrupt));  // gone of no group
-    BOOST_TEST((verdict_on(head({1}, 14)) == errc::store_version));
+    BOOST_TEST((verdict_on(head({1}, 15)) == errc::store_version));
     BOOST_TEST((verdict_on(head({1}, 255)) == errc::store_version));
     writer without_configuration;
     records::encode(without_configuration, {1}, records::reset{{{{1}, {4}}, {}}});

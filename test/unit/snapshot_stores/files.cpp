@@ -202,7 +202,8 @@ BOOST_AUTO_TEST_CASE(a_newer_format_is_named) {
     f = store.pin(s.id(), from);
     BOOST_TEST((f.code == errc::store_version));
     BOOST_TEST(f.text == path_of(s) +
-                             ": format version 9 is not supported (this program reads version 1); "
+                             ": format version 9 is not supported (this program reads versions "
+                             "1 and 2); "
                              "use the program that wrote it");
 }
 

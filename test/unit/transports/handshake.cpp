@@ -211,9 +211,9 @@ BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
     }
     BOOST_TEST(got ==
                "71756f7261746501"
-               "0df46cfcf4000000"
+               "c8600d22f8000000"
                "01"
-               "0200000005000000"
+               "0200000006000000"
                "0100000000000000"
                "0200000000000000"
                "0100000000000000"
@@ -236,7 +236,8 @@ BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
                "0400000065617374"
                "01"
                "0200000000000000"
-               "03000000623a31");
+               "03000000623a31"
+               "00000000");
 }
 
 // test/data has the same hello as a program of version 3 writes it.
@@ -293,7 +294,7 @@ BOOST_AUTO_TEST_CASE(an_announced_address_above_its_bound_does_not_decode) {
         write_hello(empty, hello_of(node(2), 1));
         writer payload;
         payload.u8(1);
-        payload.bytes(empty.view().first(empty.size() - 29));  // without the fields below
+        payload.bytes(empty.view().first(empty.size() - 33));  // without the fields below
         payload.text(std::string(client_size, 'c'));
         payload.text(std::string(admin_size, 'a'));
         payload.text(std::string(version_size, 'v'));
@@ -301,6 +302,7 @@ BOOST_AUTO_TEST_CASE(an_announced_address_above_its_bound_does_not_decode) {
         payload.u8(autopilot);
         payload.u64(3);
         payload.text(std::string(leader_size, 'l'));
+        payload.text("");
         return decode_hello(seal_handshake(payload)).has_value();
     };
     BOOST_TEST(decodes(255, 255, 63, 63, 1, 255));
@@ -320,7 +322,7 @@ BOOST_AUTO_TEST_CASE(a_node_of_the_version_before_hears_why_it_is_refused) {
     BOOST_TEST(old->versions.most == 1U);
     auto const why = judge(node(1), old->group, *old);
     BOOST_TEST((why.code == errc::wrong_version));
-    BOOST_TEST(contains(why.text, "protocol versions 1 to 1 and 2 to 5"), why.text);
+    BOOST_TEST(contains(why.text, "protocol versions 1 to 1 and 2 to 6"), why.text);
 }
 
 // Otherwise a program of tomorrow could not be told by one of today what separates them.

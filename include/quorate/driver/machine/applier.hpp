@@ -260,7 +260,7 @@ public:
         level = level == 0 ? level_at_first<Machine>()
                            : levels::for_machine(level, innermost<Machine>::wrappers);
         machines::reload(machine_, [&](reader& in) {
-            fresh_.renew(fresh_.self, machine_);
+            if (fresh_.renew) fresh_.renew(fresh_.self, machine_);
             if (auto const bad = load_machine(machine_, in, snapshot_version_at<Machine>(level)))
                 boost::throw_exception(std::runtime_error{bad.text});
             if (in.done()) use_level(machine_, level);

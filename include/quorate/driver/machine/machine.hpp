@@ -59,8 +59,10 @@ private:
 template <class Machine, class Factory>
 class machine_room {
 public:
-    machine_room(Machine m, Factory factory)
-        : factory_(std::move(factory)), at_work_{std::move(m), {this, &renew_in_place}} {}
+    /// If the factory's machines lack the settings of this one, an upgrade does not replace it.
+    machine_room(Machine m, Factory factory, bool loses_settings = false)
+        : factory_(std::move(factory)),
+          at_work_{std::move(m), {this, loses_settings ? nullptr : &renew_in_place}} {}
 
     applier<Machine>& at_work() { return at_work_; }
     /// The node has this store. Gives of what the machine has the state, if it keeps that itself.
@@ -98,12 +100,13 @@ public:
             return f;
         return load_machine(*beside_, in, version);
     }
-    /// Loads into a temporary machine. It may run beside all other calls.
+    /// Loads into a temporary machine. It may run beside all other calls. Fails with
+    /// `cancelled` if the factory throws, which says nothing about the snapshot.
     failure try_load(reader& in, std::uint32_t version) {
-        failure bad;
-        auto const thrown = call_machine([] { return "was constructed for a snapshot"; },
-                                         [&] { bad = load_machine(*make(), in, version); });
-        return thrown ? thrown : bad;
+        std::unique_ptr<Machine> fresh;
+        if (auto f = call_machine([] { return "was constructed"; }, [&] { fresh = make(); }))
+            return {errc::cancelled, std::move(f.text)};
+        return load_machine(*fresh, in, version);
     }
     /// Does what an upgrade between these levels does, and then what a snapshot and a restart do.
     failure try_upgrade(std::uint32_t from, std::uint32_t to) {
@@ -162,8 +165,9 @@ public:
     static hosted_machine host(Machine machine, bool has_settings = false) {
         if constexpr (machines::plain_machine<Machine>) {
             renewing_factory<Machine> factory{machine};
-            auto hosted = host_with(std::move(machine), std::move(factory));
-            hosted.loses_settings_ = has_settings && !machines::renewal<Machine>::keeps_settings;
+            bool const loses_settings = has_settings && !machines::renewal<Machine>::keeps_settings;
+            auto hosted = host_with(std::move(machine), std::move(factory), loses_settings);
+            hosted.loses_settings_ = loses_settings;
             return hosted;
         } else return host(adapted<Machine>{std::move(machine)}, has_settings);
     }
@@ -290,7 +294,7 @@ private:
     hosted_machine(void* room, functions const& table)
         : room_{room, table.destroy}, call_{&table}, has_database_{table.traits.is_durable} {}
     template <class Machine, class Factory>
-    static hosted_machine host_with(Machine machine, Factory factory) {
+    static hosted_machine host_with(Machine machine, Factory factory, bool loses_settings = false) {
         using room = machine_room<Machine, Factory>;
         static constexpr functions table{
             .traits = traits_of<Machine>(),
@@ -325,7 +329,8 @@ private:
             .use_level = [](void* r,
                             std::uint32_t level) { static_cast<room*>(r)->use_level(level); },
             .sync_commits = room::sync_function()};
-        return hosted_machine{new room{std::move(machine), std::move(factory)}, table};
+        return hosted_machine{new room{std::move(machine), std::move(factory), loses_settings},
+                              table};
     }
 
     std::unique_ptr<void, void (*)(void*)> room_;

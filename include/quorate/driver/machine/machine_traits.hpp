@@ -12,10 +12,12 @@
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/decodable.hpp>
+#include <quorate/codecs/outline.hpp>
 #include <quorate/codecs/type_text.hpp>
 #include <quorate/command_guards.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/machines/markers.hpp>
@@ -104,7 +106,17 @@ struct machine_traits {
     timing::functions const* time;
     /// A new snapshot of fewer bytes is loaded once before it counts (rule: saved-states-load).
     std::uint64_t trial_load_bytes;
+    /// Null at a witness.
+    codecs::command_outlines* outlines;
+    /// Null unless the state is saved automatically.
+    codecs::outline const* state;
+    /// See driver::check_state_version. Null if `state` is.
+    failure (*check_state_version)(std::uint32_t version);
 
+    /// The highest level that this program asks for, apart from zones.
+    std::uint32_t level_known() const {
+        return commands.level | (state ? levels::with_state_types : 0U);
+    }
     /// What may be used in a cluster of this level.
     std::uint32_t usable(std::uint32_t level) const {
         return level == 0 ? level_at_first : levels::for_machine(level, commands.level);
@@ -195,13 +207,42 @@ std::string result_text(std::uint32_t) {
     else return codecs::type_text<Result>();
 }
 
+/// A state that is saved automatically. If it is not codable, another check reports that.
+template <class Own>
+concept has_state_outline = machines::saves_fields<Own> && codable<Own>;
+
+template <class Own, class... Command>
+constexpr codecs::outline const& commands_outline(codecs::type_list<Command...> /*commands*/) {
+    if constexpr (machines::tags_results<Own>)
+        return codecs::outline_of<std::variant<machines::signature_of<Own, Command>...>>::value;
+    else return codecs::outline_of<std::variant<Command...>>::value;
+}
+template <class Result>
+constexpr codecs::outline const* result_outline() {
+    if constexpr (!std::is_void_v<Result>)
+        if constexpr (codable<Result>) return &codecs::outline_of<Result>::value;
+    return nullptr;
+}
+template <class Own>
+inline constinit codecs::command_outlines outlines_of{
+    &commands_outline<Own>(machines::alternatives_of<typename Own::command>{}),
+    result_outline<machines::shared_result_of<Own>>()};
+
+/// Null unless the state of this machine, inside its wrappers, is saved automatically.
+template <class Machine>
+constexpr codecs::outline const* state_outline() {
+    using own = machines::declared_machine<typename innermost<machines::plain_form<Machine>>::type>;
+    if constexpr (has_state_outline<own>) return &codecs::outline_of<own>::value;
+    else return nullptr;
+}
+
 /// See `trial_load_bytes` in state_machine.hpp.
 template <class Machine, class Own>
 constexpr std::uint64_t trial_load_bytes() {
     constexpr auto sessions = levels::with_sessions | levels::with_session_window;
     if constexpr (durable_machine<Machine>) return 0;
     else if constexpr (requires { Own::trial_load_bytes; }) return Own::trial_load_bytes;
-    else if constexpr (machines::saves_fields<Own> && (innermost<Machine>::wrappers & ~sessions) == 0)
+    else if constexpr (has_state_outline<Own> && (innermost<Machine>::wrappers & ~sessions) == 0)
         return codecs::always_decodes<Own>() ? 0 : machines::trial_load_bytes_default;
     else return machines::trial_load_bytes_default;
 }
@@ -237,6 +278,9 @@ constexpr machine_traits traits_of() {
     traits.prefers_large_turns = durable_machine<Machine> || batching_machine<Machine>;
     traits.has_markers = machines::has_markers<typename own::command>;
     traits.trial_load_bytes = trial_load_bytes<Machine, own>();
+    if constexpr (codable<command>) traits.outlines = &outlines_of<own>;
+    traits.state = state_outline<Machine>();
+    if constexpr (has_state_outline<own>) traits.check_state_version = check_state_version<Machine>;
     traits.judge = check_forwarded<Machine>;
     traits.frees_space = check_freeing<Machine>;
     traits.decodes = [](bytes_view bytes) {

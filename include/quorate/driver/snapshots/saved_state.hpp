@@ -9,6 +9,7 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/shared_bytes.hpp>
@@ -101,6 +102,7 @@ failure save(hosted_machine& machine, Draft& to, work_progress& progress) {
 }
 template <snapshot_stores::chunk_giver Source>
 failure load(hosted_machine& machine, Source& from, work_progress& progress) {
+    if (auto f = check_state_types(machine.traits(), from.head())) return f;
     auto bad = load_state(
         from, [&](reader& in, std::uint32_t version) { return machine.load(in, version); },
         progress);

@@ -87,10 +87,7 @@ public:
         return job_ == job::none;
     }
     /// The node stops: the snapshot under way fails soon.
-    void stop() {
-        saving_.must_end = true;
-        loading_.must_end = true;
-    }
+    void stop() { saving_.must_end = true; }
     work_progress const& progress() const { return saving_; }
     std::uint64_t bytes_saved() const {
         return is_busy() ? saving_.bytes.load(std::memory_order_relaxed) : 0;
@@ -135,26 +132,26 @@ private:
     /// Removes the new snapshot if the machine cannot load it (rule: saved-states-load).
     failure check_loads(hosted_machine& machine) {
         auto const& traits = machine.traits();
-        bool const is_due = made_.digest.bytes < traits.trial_load_bytes ||
-                            (has_invalid_ && !traits.is_durable);
+        bool const is_due =
+            made_.digest.bytes < traits.trial_load_bytes || (has_invalid_ && !traits.is_durable);
         if (!is_due) return {};
         auto bad = load_on_trial(machine);
         // A node that stops keeps its older snapshot, and its next start tries this one.
-        if (!bad || loading_.must_end) return {};
+        if (!bad || bad.code == errc::cancelled || saving_.must_end) return {};
         static_cast<void>(shelf_.use([&](store_type& s) { return s.remove(made_); }));
         if (bad.code == errc::machine_failed || bad.code == errc::store_version)
-            bad = {errc::machine_failed,
-                   codecs::concat({"the state machine cannot load what it has just saved: ",
-                                   bad.text,
-                                   "; the log is kept, and grows until you deploy a program "
-                                   "whose load accepts all that its save writes"})};
+            bad = {
+                errc::machine_failed,
+                codecs::concat({"the state machine cannot load what it has just saved: ", bad.text,
+                                "; the log is kept, and grows until you deploy a program "
+                                "whose load accepts all that its save writes"})};
         return bad;
     }
     failure load_on_trial(hosted_machine& machine) {
         typename store_type::source from;
         if (auto f = shelf_.use([&](store_type& s) { return s.pin(made_, from); })) return f;
         auto const load = [&](reader& in, std::uint32_t v) { return machine.try_load(in, v); };
-        return load_state(from, load, loading_);
+        return load_state(from, load, saving_);
     }
     /// The log is going to be cut behind the snapshot before this one, in case that this one turns
     /// out to be damaged. So that one must be whole (rule: damaged-snapshot-is-replaced).
@@ -173,8 +170,7 @@ private:
     job job_ = job::none;
     bool runs_ = false;
     bool has_invalid_ = false;  ///< see codecs::save_notes
-    work_progress saving_;
-    work_progress loading_;
+    work_progress saving_;      ///< it also counts the bytes of the trial load
     instant since_{};
     snapshot_head head_;
     std::optional<draft> draft_;  ///< from `save` until `finish`

@@ -14,6 +14,7 @@
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/chunk_window.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -141,7 +142,7 @@ public:
         auto bad = guarded("the snapshot store", [&]() -> failure {
             switch (job_) {
                 case job::none: return {};
-                case job::open: return open(*now_);
+                case job::open: return open(*now_, machine);
                 case job::write: return write(*now_);
                 case job::load: return load(*now_, machine);
                 case job::discard: return machine.discard(), failure{};
@@ -262,7 +263,8 @@ private:
 
     /// A snapshot that is here already need not come again: the process may have died between its
     /// last byte and its installation.
-    failure open(transfer& t) {
+    failure open(transfer& t, hosted_machine const& machine) {
+        if (auto f = check_state_types(machine.traits(), *t.head)) return f;
         auto const whole = shelf_.use([](store_type& s) { return s.list(); });
         t.is_whole = std::ranges::find(whole, t.stored) != whole.end();
         return t.is_whole ? failure{} : shelf_.receive(*t.head, t.stored, t.draft);

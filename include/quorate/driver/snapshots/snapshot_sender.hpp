@@ -122,7 +122,8 @@ private:
 
     /// Fills in the answer and its body. If several members are at the same chunk, it is read once.
     failure read(snapshot_id const& what, std::uint32_t number) {
-        if (last_.snapshot == what && last_.number == number && !body_.empty()) {
+        bool const is_head = number == what.digest.chunks;
+        if (!is_head && last_.snapshot == what && last_.number == number && !body_.empty()) {
             job_.answer = last_;
             return {};
         }
@@ -132,9 +133,12 @@ private:
             if (auto f = shelf_.use([&](store_type& s) { return s.pin(what, opened); })) return f;
             at = open_.insert(open_.end(), std::move(opened));
         }
-        if (number == what.digest.chunks) {
+        if (is_head) {
+            auto sent = at->head();
+            // A witness works at every level, so it may run an earlier release.
+            if (is_witness(job_.question->from.store)) sent.state_types = {};
             writer head;
-            at->head().encode(head);
+            sent.encode(head);
             body_ = shared_bytes::copy_of(head.view());
             job_.answer.checksum = codecs::crc32c(0, head.view());
         } else {

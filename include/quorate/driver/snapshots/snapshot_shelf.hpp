@@ -233,7 +233,8 @@ private:
                           std::ranges::equal(c.payload.view(), there.payload.view());
                });
     }
-    /// Loads the newest one that can be used. Fails only if that may succeed later.
+    /// Loads the newest one that can be used. Fails if that may succeed later, or if this program
+    /// has other types: an older snapshot may lack their record, and be misread.
     [[gnu::cold]] failure load_newest(std::vector<snapshot_id>& usable, hosted_machine& machine,
                                       work_progress& progress, recovered_log& log, trouble& seen) {
         while (!usable.empty() && !start_->restored.newest.at.index) {
@@ -241,6 +242,7 @@ private:
             usable.pop_back();
             progress.of += id.digest.bytes;
             auto const why = load(id, machine, progress, &log);
+            if (why.code == errc::wrong_policies) return why;
             if (why && (why.code == errc::store_shortage || progress.must_end)) return why;
             bool const misread =
                 why.code == errc::store_version || why.code == errc::machine_failed;

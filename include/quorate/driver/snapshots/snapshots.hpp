@@ -28,6 +28,7 @@
 #include <quorate/driver/snapshots/snapshot_sender.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/snapshots/state_comparison.hpp>
+#include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/snapshots/sync_schedule.hpp>
 #include <quorate/driver/waiters/snapshot_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
@@ -441,7 +442,7 @@ private:
         snapshot_head head;
         head.base = raft.base_at(at);
         head.cluster = network_.cluster();
-        head.version = traits.snapshot_version(traits.usable(machine_.past().era.level));
+        describe_state(traits, machine_.past().era.level, head);
         head.chunk_bytes = chunk_bytes();
         head.payload_bytes = machine_.past().payload_bytes;
         maker_.get_or_make(shelf_, traits.freezes)

@@ -116,9 +116,8 @@ public:
         assert(pump_.raft() && pump_.raft()->configuration());
         auto const& raft = *pump_.raft();
         auto const own = network_.addresses().of(raft.self());
-        auto const zones = own.autopilot || !own.zone.empty()
-                               ? levels::with_zones
-                               : raft.configuration()->era.level & levels::with_zones;
+        auto const shared = (own.autopilot || !own.zone.empty() ? levels::with_zones : 0U) |
+                            (raft.configuration()->era.level & levels::of_library);
         membership_report<quorum> r{.configuration = *raft.configuration(),
                                     .at = raft.configuration_id(),
                                     .committed = raft.is_configuration_committed(),
@@ -127,8 +126,8 @@ public:
                                     .last_index = raft.last_index(),
                                     .members = {},
                                     .level = raft.configuration()->era.level,
-                                    .level_possible = machine_.commands.level | zones,
-                                    .level_known = machine_.commands.level | zones};
+                                    .level_possible = machine_.level_known() | shared,
+                                    .level_known = machine_.level_known() | shared};
         r.last_term = raft.state().log.last_id().term;
         if (auto const since = raft.exposed_since()) r.exposed_for = pump_.now() - *since;
         if (is_witness(raft.self().store)) r.level_possible = r.level;
@@ -139,7 +138,7 @@ public:
             auto const reachable = seen ? seen->reachable : reachability{};
             bool const repairs = seen ? seen->repairs : m.who == raft.self() && raft.is_repairing();
             auto announced = network_.addresses().of(m.who);
-            auto const level = level_of(m.who, zones);
+            auto const level = level_of(m.who, shared);
             auto const& c = r.configuration;
             bool const is_new = c.target && !c.current.find(m.who);
             auto place = (is_new ? *c.target : c.current).placement_of(m.who.id);
@@ -185,15 +184,18 @@ private:
                                         "leadership first"})};
         return {};
     }
-    /// The highest level that this member knows; nothing if it has not said so. `zones` is
-    /// `levels::with_zones` if that bit is of interest, and otherwise 0.
-    std::optional<std::uint32_t> level_of(member_id who, std::uint32_t zones) const {
+    /// The highest level that this member knows; nothing if it has not said so. `shared` has the
+    /// bits that a member supports without announcing them.
+    std::optional<std::uint32_t> level_of(member_id who, std::uint32_t shared) const {
         if (is_witness(who.store)) return std::nullopt;
-        if (who == pump_.raft()->self()) return machine_.commands.level | zones;
+        if (who == pump_.raft()->self()) return machine_.level_known() | shared;
         auto level = questions_.level_of(who.id);
         if (!level) level = network_.level_of(who);
         if (level && questions_.knows_witnesses(who.id).value_or(network_.knows_witnesses(who)))
-            *level |= zones;
+            *level |= shared;
+        // It may have connected as an empty replica, which announces only its first level.
+        if (level && network_.knows_state_types(who))
+            *level |= machine_.level_known() & levels::with_state_types;
         return level;
     }
     /// Says which member does not know the level that is wanted. A quorum that knows it is not
@@ -217,15 +219,21 @@ private:
                                     levels::text(least)})};
         if (wanted_->force || levels::covers(now.era.level, wanted_->level)) return {};
         auto const check = [&](membership::member const& m) {
-            auto const known = level_of(m.who, wanted_->level & levels::with_zones);
+            auto const known = level_of(m.who, (wanted_->level & levels::with_zones) |
+                                                   (now.era.level & levels::of_library));
             if (bad || is_witness(m.who.store) || (known && levels::covers(*known, wanted_->level)))
                 return;
             auto const name = codecs::concat({"membership change: node ", m.who.id.value});
             bad = {errc::configuration_invalid,
                    !known ? name + " is not connected, so its level is unknown; start it"
-                          : codecs::concat({name, " supports level ", levels::text(*known),
-                                            " at most, not level ", levels::text(wanted_->level),
-                                            "; upgrade the program on that node first"})};
+                   : levels::supports(*known, wanted_->level) &&
+                           levels::covers(*known, wanted_->level & levels::with_zones)
+                       ? name +
+                             " does not record the types of its state; upgrade the program "
+                             "on that node first"
+                       : codecs::concat({name, " supports level ", levels::text(*known),
+                                         " at most, not level ", levels::text(wanted_->level),
+                                         "; upgrade the program on that node first"})};
         };
         now.for_each_member(check);
         std::ranges::for_each(next.members, check);

@@ -34,9 +34,9 @@ inline std::vector<std::uint64_t> version_order(std::string_view version) {
 inline bool runs_old_program(member_view const& m, std::span<member_view const> all) {
     return std::ranges::any_of(all, [&](member_view const& other) {
         if (m.witness || other.witness) return false;
-        // Whether a node reports `with_zones` depends on its flags, not only on its program.
-        auto const own = m.level_known.value_or(0) | levels::with_zones;
-        auto const others = other.level_known.value_or(0) | levels::with_zones;
+        // A node's flags, and how it saves its state, decide whether it reports these bits.
+        auto const own = m.level_known.value_or(0) | levels::of_library;
+        auto const others = other.level_known.value_or(0) | levels::of_library;
         if (m.level_known && other.level_known && own != others)
             return !levels::covers(own, others);
         return !m.program_version.empty() && !other.program_version.empty() &&
@@ -89,9 +89,10 @@ inline std::string enabled_text(std::uint32_t from, std::uint32_t to) {
             (count == 1 ? " command type" : " command types"));
     if ((features & sessions) != 0)
         add((features & levels::with_sessions) != 0 ? "sessions" : "pipelined sessions");
-    if ((features & ~sessions & ~levels::with_zones) != 0)
+    if ((features & ~sessions & ~levels::of_library) != 0)
         add("the commands of a state machine wrapper");
     if ((features & levels::with_zones) != 0) add("zones, spares and the autopilot");
+    if ((features & levels::with_state_types) != 0) add("the state's types in snapshots");
     return out;
 }
 
