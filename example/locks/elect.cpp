@@ -93,7 +93,8 @@ int main(int argc, char** argv) try {
     quorate::client_options options;
     for (auto const address : quorate::service::split_list(argv[1]))
         options.servers.emplace_back(address);
-    if (auto const* const token = std::getenv("QUORATE_TOKEN")) options.token = token;
+    if (auto const* const token = std::getenv("QUORATE_TOKEN"))
+        options.token = quorate::service::trimmed(token);
 
     boost::asio::io_context io;
     std::exception_ptr error;

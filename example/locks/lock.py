@@ -7,8 +7,10 @@ put it into QUORATE_TOKEN."""
 import contextlib
 import http.client
 import json
+import logging
 import math
 import os
+import re
 import secrets
 import sys
 import threading
@@ -20,6 +22,7 @@ Value = Any  # as the module json reads it
 Json = dict[str, Value]
 WATCH_INTERVAL = 0.05  # a server evaluates its watches at most this often
 WATCH_SECONDS = 3  # a live server answers a watch after this time, or a second later
+WARN_SECONDS = 3  # a request that has failed for this long logs a warning, once
 
 
 def now() -> float:
@@ -30,6 +33,26 @@ def now() -> float:
         return time.clock_gettime(time.CLOCK_MONOTONIC)
     else:
         return time.monotonic()
+
+
+def access_token() -> str:
+    """The token in QUORATE_TOKEN, or an empty string. Raises ValueError, which never shows it."""
+    words = os.environ.get("QUORATE_TOKEN", "").removeprefix("\ufeff").split()
+    if len(words) == 4 and words[2] == "token":  # a line of the access file
+        words = words[3:]
+    token = " ".join(words).strip("\"'")
+    if not re.fullmatch("[!-~]*", token):
+        raise ValueError("QUORATE_TOKEN must have one token, as `quoratectl token` prints it")
+    return token
+
+
+def connection_to(address: str) -> http.client.HTTPConnection:
+    """It is not opened yet. Raises ValueError for an address that no server can have."""
+    with contextlib.suppress(http.client.InvalidURL):
+        server = http.client.HTTPConnection(address.strip())
+        if server.host and "/" not in server.host and 0 < server.port < 65536:
+            return server
+    raise ValueError(f"'{address}' is not an address: give HOST:PORT, without http://")
 
 
 class Rejected(Exception):
@@ -46,16 +69,17 @@ class Service:
     def __init__(self, servers: Sequence[str], timeout: float = 2) -> None:
         if isinstance(servers, str) or not servers:
             raise ValueError("servers: give a list of one or more addresses, as HOST:PORT")
-        self._servers = [http.client.HTTPConnection(address) for address in servers]
+        self._servers = [connection_to(address) for address in servers]
         self._timeout = timeout
         self._headers = {"Content-Type": "application/json", "Prefer": f"wait={WATCH_SECONDS}"}
-        if token := os.environ.get("QUORATE_TOKEN"):
+        if token := access_token():
             self._headers["Authorization"] = f"Bearer {token}"
 
     def call(self, route: str, body: Mapping[str, object], until: float = math.inf) -> Json:
         """Returns the response. Raises Rejected, or TimeoutError when `now()` reaches `until`."""
         timeout = self._timeout + (WATCH_SECONDS + 1 if "?unlike=" in route else 0)
         problem = "no server has answered in time"
+        warn_at = now() + WARN_SECONDS
         while (left := until - now()) > 0:
             server = self._servers[0]
             server.timeout = min(timeout, left)
@@ -75,6 +99,10 @@ class Service:
             problem = f"{server.host}:{server.port}: {problem}"
             server.close()
             if (left := until - now()) > 0:
+                if now() >= warn_at:
+                    logging.getLogger(__name__).warning("still trying to reach a server: %s",
+                                                        problem)
+                    warn_at = math.inf
                 self._servers.append(self._servers.pop(0))
                 time.sleep(min(0.05, left))
         raise TimeoutError(problem)

@@ -8,6 +8,7 @@
 #include <map>
 #include <quorate/deadlines.hpp>
 #include <quorate/service/machine/watch_keys.hpp>
+#include <quorate/since.hpp>
 #include <string>
 #include <variant>
 
@@ -18,7 +19,7 @@ struct locks {
     struct acquire { std::string lock, id; std::uint32_t lease_ms; std::string value; };
     struct renew { std::string lock, id; };
     struct release { std::string lock, id; };
-    using command = std::variant<acquire, renew, release, quorate::with_time>;
+    using command = std::variant<acquire, renew, release, quorate::with_time, quorate::release<2>>;
     /// `token` is 0 while the claim waits, and higher for each new holder.
     struct claim { std::string id, value; std::uint32_t lease_ms; std::uint64_t token; };
     struct holder { std::string lock; };
@@ -33,8 +34,9 @@ struct locks {
     static bool urgent(renew const&) { return true; }
     static bool urgent(release const&) { return true; }
 
-    /// Repeating it renews the claim, with its first lease and value.
+    /// Repeating it renews the claim, with its first lease and value. Returns nothing if released.
     std::optional<claim> apply(acquire const& a, quorate::context const& at) {
+        if (at.release >= 2 && released->find({a.lock, a.id}) > at.now) return std::nullopt;
         auto& queue = queues[a.lock];
         if (!expiry.find({a.lock, a.id}))
             queue.push_back({a.id, a.value, a.lease_ms, queue.empty() ? token_at(at) : 0});
@@ -46,6 +48,10 @@ struct locks {
     }
     void apply(release const& r, quorate::context const& at) {
         if (expiry.cancel({r.lock, r.id})) remove(r.lock, r.id, at);
+        if (at.release < 2) return;
+        released->take_due(at.now);  // a delayed `acquire` must not bring the claim back
+        if (released->size() == 10'000) released->take_due(*released->earliest(), 1);
+        released->set({r.lock, r.id}, at.now + std::chrono::hours{1});
     }
     std::optional<quorate::cluster_time> next_deadline() const { return expiry.earliest(); }
     void on_deadline(quorate::context const& at) {
@@ -86,6 +92,7 @@ struct locks {
 
     std::map<std::string, std::deque<claim>> queues;
     quorate::deadlines<std::pair<std::string, std::string>> expiry;  ///< by lock and id
+    quorate::since<2, quorate::deadlines<std::pair<std::string, std::string>>> released;
 };
 // clang-format on
 

@@ -34,7 +34,7 @@ class Client:
     def __init__(self, addresses: Sequence[str], token: str = "", patience: float = 30) -> None:
         self.addresses = list(addresses)
         self.headers = {"Content-Type": "application/json"}
-        if token:
+        if token := token.strip():
             self.headers["Authorization"] = f"Bearer {token}"
         self.patience = patience
         self.session = ""

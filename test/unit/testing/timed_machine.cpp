@@ -59,6 +59,22 @@ BOOST_AUTO_TEST_CASE(a_lease_ends_when_its_time_has_passed) {
     BOOST_TEST(!m.machine().answer(locks::holder{"door"}));
 }
 
+// Logs of the first release must replay to the same state.
+BOOST_AUTO_TEST_CASE(locks_remember_released_claims_from_release_2_on_and_not_for_ever) {
+    auto const returns = [](unsigned release, quorate::duration after, int others) {
+        locks m;
+        quorate::context at{.place = {}, .release = release};
+        m.apply(locks::release{"door", "anna"}, at);
+        at.now += after;
+        for (int i = 0; i < others; ++i) m.apply(locks::release{"door", std::to_string(i)}, at);
+        return m.apply(locks::acquire{"door", "anna", 10'000, ""}, at).has_value();
+    };
+    BOOST_TEST(returns(1, 1s, 0));
+    BOOST_TEST(!returns(2, 59min, 9'999));
+    BOOST_TEST(returns(2, 60min, 0));
+    BOOST_TEST(returns(2, 1s, 10'000));
+}
+
 BOOST_AUTO_TEST_CASE(each_command_sees_the_time_and_has_its_own_result) {
     testing::timed_machine<lease_table> m;
     BOOST_CHECK(m.apply(lease_table::grant{1, 5s}) == cluster_time{});
