@@ -28,6 +28,9 @@ inline constexpr std::uint32_t with_zones = 1U << 22U;
 /// Snapshots record the types of a state that is saved automatically. Every program since quorate
 /// 0.3 supports this, but a cluster gets it only from a state machine with such a state.
 inline constexpr std::uint32_t with_state_types = 1U << 23U;
+/// No cluster has this bit. An empty replica announces it in place of `with_state_types`, if its
+/// group should begin without that.
+inline constexpr std::uint32_t with_state_types_later = 1U << 31U;
 /// The bits that belong to no state machine. A cluster keeps them when its level is set.
 inline constexpr std::uint32_t of_library = with_zones | with_state_types;
 

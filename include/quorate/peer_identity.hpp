@@ -45,7 +45,6 @@ struct peer_identity {
     std::uint32_t level_most = 0;
     announced_addresses announced{};  ///< empty before protocol version 4
     bool knows_witnesses = true;      ///< false before protocol version 5
-    bool knows_state_types = true;    ///< false before protocol version 6
 };
 
 }  // namespace quorate::inline v1

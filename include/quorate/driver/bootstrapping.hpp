@@ -401,7 +401,9 @@ private:
         for (auto const& [id, peer] : met_) {
             if (is_witness(peer.store)) continue;
             is_old = is_old || peer.level_most == 0;
-            differs = differs || (peer.level_most != 0 && peer.level_most != level_most_);
+            constexpr auto optional = levels::with_state_types | levels::with_state_types_later;
+            differs = differs ||
+                      (peer.level_most != 0 && ((peer.level_most ^ level_most_) & ~optional) != 0);
         }
         if (!is_old || !differs) return {};
         return {errc::wrong_policies,

@@ -91,9 +91,8 @@ public:
         // not replace what the other one has said.
         bool const other = t->connected && t->told.who != peer.who;
         if (!other || t->told.configuration <= peer.configuration)
-            t->told = {
-                peer.who,        peer.cluster,         peer.address,          peer.configuration,
-                peer.level_most, peer.knows_witnesses, peer.knows_state_types};
+            t->told = {peer.who,           peer.cluster,    peer.address,
+                       peer.configuration, peer.level_most, peer.knows_witnesses};
         t->connected = true;
         if (!ends_trouble) return "";
         return codecs::concat(
@@ -151,11 +150,6 @@ public:
         return level_of(who) &&
                std::ranges::find(targets_, who.id, &target::id)->told.knows_witnesses;
     }
-    /// Likewise for `levels::with_state_types`.
-    bool knows_state_types(member_id who) const {
-        return level_of(who) &&
-               std::ranges::find(targets_, who.id, &target::id)->told.knows_state_types;
-    }
 
     /// Tells the endpoint which nodes to dial now and which not any more. At another address nobody
     /// has answered yet (rule: facts-are-of-their-source).
@@ -199,7 +193,6 @@ private:
         log_id configuration;
         std::uint32_t level_most = 0;
         bool knows_witnesses = false;
-        bool knows_state_types = false;
     };
     struct target {
         node_id id;

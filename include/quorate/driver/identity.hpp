@@ -153,8 +153,10 @@ public:
     local_identity introduce(Raft const& raft, machine_traits const& machine) const {
         auto const* c = raft.configuration();
         auto commands = machine.commands;
+        commands.level = machine.level_known();
         // Another node may write the first configuration, with what all first members announce.
-        commands.level = c || level_most_ == 0 ? machine.level_known() : level_most_;
+        if (!c && level_most_ != 0 && level_most_ != commands.level)
+            commands.level = level_most_ | levels::with_state_types_later;
         auto const* const names = machine.outlines ? &codecs::names_of(*machine.outlines) : nullptr;
         return {.self = self_,
                 .start = start_,

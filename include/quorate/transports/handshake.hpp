@@ -53,8 +53,7 @@ inline peer_identity to_peer(local_identity const& who, std::string answered_at 
         {printable(who.announced.client), printable(who.announced.admin),
          printable(who.announced.version), printable(who.announced.zone), who.announced.autopilot,
          who.announced.leader, printable(who.announced.leader_address)},
-        who.knows_witnesses,
-        who.knows_state_types};
+        who.knows_witnesses};
 }
 
 /// Which node somebody says to be, or whom a dialler wants to reach.

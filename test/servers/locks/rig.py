@@ -149,9 +149,10 @@ class Rig(Cluster):
                          value=name)["token"]
 
     def claims(self, lock: str) -> int:
-        self.acquire(lock, "probe", HOUR)
-        ahead = self.call("queries/place", lock=lock, id="probe")
-        self.call("commands/release", lock=lock, id="probe")
+        probe = f"probe {random.getrandbits(64)}"
+        self.acquire(lock, probe, HOUR)
+        ahead = self.call("queries/place", lock=lock, id=probe)
+        self.call("commands/release", lock=lock, id=probe)
         return ahead
 
     def check_logs(self) -> None:

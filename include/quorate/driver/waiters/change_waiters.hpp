@@ -193,9 +193,8 @@ private:
         if (!level) level = network_.level_of(who);
         if (level && questions_.knows_witnesses(who.id).value_or(network_.knows_witnesses(who)))
             *level |= shared;
-        // It may have connected as an empty replica, which announces only its first level.
-        if (level && network_.knows_state_types(who))
-            *level |= machine_.level_known() & levels::with_state_types;
+        if (level && (*level & ~machine_.commands.level & levels::with_state_types_later) != 0)
+            *level = (*level ^ levels::with_state_types_later) | levels::with_state_types;
         return level;
     }
     /// Says which member does not know the level that is wanted. A quorum that knows it is not
