@@ -18,7 +18,8 @@
 
 /// The least that each policy may offer. That the node can be instantiated over them proves that it
 /// asks for no more than its contracts say; that it runs is a small extra.
-namespace {
+// With internal linkage, g++ would warn of the engine's functions that nothing here calls.
+namespace least_node {
 
 struct least_machine {
     struct command {
@@ -158,7 +159,9 @@ private:
     int* calls_;
 };
 
-}  // namespace
+}  // namespace least_node
+
+using namespace least_node;
 
 template class quorate::driver::engine<least_policies>;
 template class quorate::node<least_machine, least_policies>;
