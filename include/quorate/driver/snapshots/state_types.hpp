@@ -48,7 +48,7 @@ namespace quorate::inline v1::driver {
     return {errc::wrong_policies,
             codecs::concat({"this program's state differs from that in the snapshot at index ",
                             head.base.at.index.value, ": ", change,
-                            "; undo that change, declare a new field with quorate::since, or "
+                            "; undo that change, declare a new field with quorate::since, or ",
                             "write save and load (see doc/snapshots.md)"})};
 }
 /// A machine with its own `load` passes, and so does a version that the load will refuse.
