@@ -38,7 +38,8 @@ struct parcel {
     /// Of an append: its `count` entries. The transport checks them on receipt (check_run).
     entry_runs entries;
     /// Of a forward: the encoded command; of a forward_reply that is ok: the encoded result; of a
-    /// chunk_reply that is ok: the chunk, or the head.
+    /// chunk_reply that is ok: the chunk, or the head; of a snapshot_offer: the terms of its
+    /// entries, without which the receiver makes one check fewer.
     shared_bytes body;
     std::uint64_t group = 0;  ///< used only by endpoints of `transports::any_group`
 };

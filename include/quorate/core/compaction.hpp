@@ -11,6 +11,7 @@
 #include <quorate/core/replication.hpp>
 #include <quorate/core/stall.hpp>
 #include <quorate/core/state.hpp>
+#include <quorate/core/term_history.hpp>
 #include <quorate/core/transfer.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/time.hpp>
@@ -31,6 +32,16 @@ log_base base_at(state<Rules> const& s, log_index at) {
     for (auto const& c : s.log.configurations_at(at))
         base.configurations.push_back({c.at, payload_of<Rules>(c.value)});
     return base;
+}
+
+/// The terms of the entries up to `at`, as far back as this node knows them.
+template <class Rules>
+term_history terms_upto(state<Rules> const& s, log_index at) {
+    auto history = s.compacted_terms ? *s.compacted_terms : term_history{};
+    if (auto const base = s.log.base(); base.index) extend(history, {base.term, base.index});
+    for (auto const& run : s.log.runs())
+        if (run.first <= at) extend(history, run);
+    return history;
 }
 
 /// Writes down that this node has arrived, if only the first entry of its log says it. This must
@@ -109,6 +120,7 @@ void compact_log(state<Rules>& s, log_index upto, effects& out) {
     if (upto <= s.log.base().index) return;
     keep_arrival(s, out);
     auto base = base_at(s, upto);
+    s.compacted_terms.get_or_make() = terms_upto(s, upto);
     s.log.compact_to(upto);
     ask_write(s, out, writes::compact_to{std::move(base)});
     if (auto* l = std::get_if<leader>(&s.office)) leave_behind(s, *l);

@@ -10,6 +10,7 @@
 #include <quorate/core/office.hpp>
 #include <quorate/core/stall.hpp>
 #include <quorate/core/state.hpp>
+#include <quorate/core/term_history.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 #include <vector>
@@ -55,9 +56,10 @@ void fetch_offered(state<Rules>& s, message const& m, snapshot_id const& offered
 }
 
 /// Handles the offer of a snapshot. Of one that this log reaches nothing is needed but the news
-/// that it is committed.
+/// that it is committed. `terms` is empty if the leader has sent none.
 template <class Rules>
-void on(state<Rules>& s, message const& m, messages::snapshot_offer const& offer, effects& out) {
+void on_offer(state<Rules>& s, message const& m, messages::snapshot_offer const& offer,
+              term_history const& terms, effects& out) {
     auto const at = offer.snapshot.at;
     if (!at.index || m.term < at.term) return;  // (rule: impossible-messages-are-dropped)
     if (!follow(s, m, out)) {
@@ -73,7 +75,11 @@ void on(state<Rules>& s, message const& m, messages::snapshot_offer const& offer
         if (offer.commit <= at.index) note_joined(s, at.index, out);
         return acknowledge(s, m, offer, at.index, out);
     }
+    auto const commit = s.known_commit();
+    if (auto const t = s.log.term_at(commit); t && contradicts(terms, {*t, commit}))
+        return out.stop({contradiction::kind::committed_entry, m.from, commit});
     fetch_offered(s, m, offer.snapshot, out);
+    if (s.incoming->what == offer.snapshot) s.incoming->terms = terms;
     say_progress(s, m, out);
 }
 
@@ -89,6 +95,9 @@ void replace_log(state<Rules>& s, snapshot_id const& what,
                  std::vector<logged_configuration<typename Rules::quorum>> there, effects& out) {
     keep_arrival(s, out);
     note_received(s);
+    s.compacted_terms.reset();
+    if (s.incoming && s.incoming->what.at == what.at)
+        s.compacted_terms.get_or_make() = s.incoming->terms;
     s.log.reset_to(what.at, std::move(there));
     ask_write(s, out, writes::reset_to{base_at(s, what.at.index)});
     // An index names a configuration within one log only, so even one at the same index is new

@@ -37,6 +37,7 @@ public:
     log_index last_index() const { return last_; }
     log_id last_id() const { return {runs_.empty() ? base_.term : runs_.back().term, last_}; }
     log_id base() const { return base_; }
+    std::vector<term_run> const& runs() const { return runs_; }
 
     /// Nothing if the entry is compacted or beyond the end. Its term is then unknown, and not 0: a
     /// leader that took it for 0 would probe as if both logs agreed before their first entry

@@ -148,9 +148,10 @@ public:
             ask_for_votes(s_, *c, out);
     }
 
-    /// A message arrived. `entries` matters for an append only. Dropped without an answer are a
-    /// message to another pair of stores (rule: node-is-its-store), a reply to another start, term
-    /// or session, and a message with a term that no node enters.
+    /// A message arrived. `entries` are those of an append; for a snapshot offer, it has only the
+    /// terms, from `decode_history`. Dropped without an answer are a message to another pair of
+    /// stores (rule: node-is-its-store), a reply to another start, term or session, and a message
+    /// with a term that no node enters.
     void receive(message const& m, received_entries<Quorum> const& entries, instant now,
                  effects& out) {
         if (m.to != s_.self || m.from == s_.self || !has_lawful_terms(m)) return;
@@ -641,6 +642,8 @@ private:
         codecs::match(m.body, [&]<class Body>(Body const& body) {
             if constexpr (std::is_same_v<Body, messages::append>)
                 on_append(s_, m, body, entries, out);
+            else if constexpr (std::is_same_v<Body, messages::snapshot_offer>)
+                on_offer(s_, m, body, entries.terms, out);
             else if constexpr (requires { on(s_, m, body, out); }) on(s_, m, body, out);
             else
                 static_assert(std::is_same_v<Body, messages::forward> ||

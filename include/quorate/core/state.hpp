@@ -20,6 +20,7 @@
 #include <quorate/core/rest_state.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/core/rules.hpp>
+#include <quorate/core/term_history.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/message.hpp>
@@ -211,6 +212,7 @@ struct incoming_snapshot {
     std::uint64_t of = 0;
     instant moved;  ///< when `done` last rose
     message offer;  ///< the newest one, of whatever snapshot; its sender hears of the end
+    term_history terms{};  ///< of `what`
     friend bool operator==(incoming_snapshot const&, incoming_snapshot const&) = default;
 };
 
@@ -238,6 +240,7 @@ struct state {
     /// The newest snapshot of this node, if any; base <= its index <= commit. A leader offers it.
     snapshot_id snapshot;
     on_demand<incoming_snapshot> incoming;
+    on_demand<term_history> compacted_terms;  ///< up to the log's base; they are not stored
     std::variant<follower, candidate, leader> office;  ///< the role, and what only this role knows
     /// Counts the pre-votes and votes of this run; answers repeat it, so none counts for another
     /// one.

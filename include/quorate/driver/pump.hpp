@@ -12,6 +12,7 @@
 #include <quorate/core/effects.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/core/raft.hpp>
+#include <quorate/core/term_history.hpp>
 #include <quorate/driver/apply_lag.hpp>
 #include <quorate/driver/contradiction_text.hpp>
 #include <quorate/driver/entry_batch.hpp>
@@ -161,6 +162,8 @@ public:
                 return;
             if (options_.witness && !fatal) fatal = check_no_commands(p.entries, p.message.from.id);
             if (fatal) return fail(std::move(fatal));
+        } else if (auto const* offer = std::get_if<messages::snapshot_offer>(&p.message.body)) {
+            received_.terms = core::decode_history(p.body.view(), offer->snapshot.at);
         }
         auto&& effects = no_effects();
         raft_->receive(p.message, received_, now(), effects);
@@ -351,7 +354,7 @@ private:
         }
         for (auto& m : effects.messages)
             if (!waiters_.holds_back(m, *raft_) && !would_bind_spare(m))
-                network_.send(parcel{std::move(m), {}, {}});
+                network_.send(parcel{m, {}, attachment_of(m)});
         // What stays here was sent in part: the rest may go at once (replicate).
         auto& loads = effects.loads;
         loads.erase(std::remove_if(loads.begin(), loads.end(), [&](auto& l) { return load(l); }),
@@ -365,6 +368,13 @@ private:
         if (effects.transfer_ended) news_.get_or_make().transfer_ended = effects.transfer_ended;
         if (effects.change_ended) news_.get_or_make().change_ended = effects.change_ended;
         if (effects.saved) news_.get_or_make().saved.push_back(*effects.saved);
+    }
+
+    /// An offer carries the terms of its snapshot (rule: committed-entries-stay).
+    shared_bytes attachment_of(message const& m) const {
+        auto const* const offer = std::get_if<messages::snapshot_offer>(&m.body);
+        if (!offer) return {};
+        return core::encode_history(core::terms_upto(raft_->state(), offer->snapshot.at.index));
     }
 
     void stage(core::writes::save_ballot const& w, entry_runs const&) {

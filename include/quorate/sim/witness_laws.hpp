@@ -31,8 +31,10 @@ bool decides_without(slot_set witnesses, Quorum const& q) {
     return commits(q, servers) && elects(q, servers);
 }
 
-/// O30: whether a parcel has a command, a result or a part of a state. A snapshot's head is none.
+/// O30: whether a parcel has a command, a result or a part of a state. A snapshot's head is none,
+/// and neither are its terms.
 inline bool carries_data(parcel const& p) {
+    if (std::holds_alternative<messages::snapshot_offer>(p.message.body)) return false;
     if (auto const* const chunk = std::get_if<messages::chunk_reply>(&p.message.body))
         return chunk->number < chunk->snapshot.digest.chunks;
     bool has_command = false;

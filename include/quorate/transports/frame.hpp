@@ -134,7 +134,8 @@ struct frame {
 };
 
 /// May bytes lie beside this message? Beside an append lie entries.
-inline bool takes_body(message const& m) {
+inline bool takes_body(message const& m, std::uint16_t version = protocol_version) {
+    if (std::holds_alternative<messages::snapshot_offer>(m.body)) return 6 <= version;
     auto const* const result = std::get_if<messages::forward_reply>(&m.body);
     auto const* const chunk = std::get_if<messages::chunk_reply>(&m.body);
     return std::holds_alternative<messages::forward>(m.body) ||
@@ -156,7 +157,7 @@ inline std::optional<parcel> to_parcel(frame&& f) {
         p.entries.push_back(std::move(*run));
         return p;
     }
-    if (!takes_body(p.message) && !f.beside.empty()) return std::nullopt;
+    if (!takes_body(p.message, f.version) && !f.beside.empty()) return std::nullopt;
     p.body = std::move(f.beside);
     return p;
 }

@@ -130,8 +130,11 @@ public:
     void speak(std::uint16_t version) { version_ = version; }
 
     /// Adds a parcel; false if it does not fit. The outbox shares the parcel's bytes, unless they
-    /// are few.
+    /// are few. An offer loses its body if the peer would refuse it (rule: old-peers-read-all).
     bool add(std::uint64_t group, parcel const& p) {
+        if (std::holds_alternative<messages::snapshot_offer>(p.message.body) && !p.body.empty() &&
+            !takes_body(p.message, version_))
+            return add(group, {p.message, {}, {}, p.group});
         auto const beside = beside_size(p);
         if (beside > bounds_.frame_bytes_max - frame_head_max) return false;
         bool const bulk = is_bulk(group, p);

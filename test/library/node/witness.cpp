@@ -415,27 +415,48 @@ BOOST_AUTO_TEST_CASE(a_full_follower_exposes_the_cluster_and_a_full_witness_is_s
     BOOST_TEST(c.try_write(1, std::int64_t{1}).ec == errc::store_full);
 }
 
-// (rule: committed-entries-stay)
-BOOST_AUTO_TEST_CASE(an_old_copy_of_the_witness_does_not_make_a_server_erase_committed_writes) {
-    witness_cluster c;
-    c.start();
-    c.write(1);
-    c.await_protection();
-    auto const old_copy = c.disk(3).kept;
-    c.stop(2);
-    for (int i = 0; i < 5; ++i) c.write(10);
-    c.pass(1s);
-    c.stop(1);
-    c.stop(3);
-    auto const last = c.disk(1).kept.id_at(c.disk(1).kept.last());
-    c.disk(3).kept = old_copy;
-    c.open(2);
-    c.open(3);
-    c.await([&] { return c.leader() == 2; });
-    c.open(1);
-    c.await([&] { return c[1].status().state != quorate::run_state::running; });
-    BOOST_TEST(mentions(c[1].status().failure.text, "committed"));
-    BOOST_CHECK(c.disk(1).kept.id_at(last.index) == last);
+/// Only server 1 has five committed writes. It is down, and an old copy of the witness has elected
+/// server 2 (rule: committed-entries-stay).
+struct rolled_back_witness : witness_cluster {
+    rolled_back_witness() {
+        start();
+        write(1);
+        await_protection();
+        auto const old_copy = disk(3).kept;
+        stop(2);
+        for (int i = 0; i < 5; ++i) write(10);
+        pass(1s);
+        stop(1);
+        stop(3);
+        last = disk(1).kept.id_at(disk(1).kept.last());
+        disk(3).kept = old_copy;
+        open(2);
+        open(3);
+        await([this] { return leader() == 2; });
+    }
+    void check_that_server_1_keeps_its_log() {
+        open(1);
+        await([this] { return (*this)[1].status().state != quorate::run_state::running; });
+        BOOST_TEST(mentions((*this)[1].status().failure.text, "committed"));
+        BOOST_CHECK(disk(1).kept.id_at(last.index) == last);
+    }
+
+    quorate::log_id last;
+};
+
+BOOST_FIXTURE_TEST_CASE(entries_do_not_replace_committed_writes, rolled_back_witness) {
+    check_that_server_1_keeps_its_log();
+}
+
+BOOST_FIXTURE_TEST_CASE(a_snapshot_does_not_replace_committed_writes, rolled_back_witness) {
+    for (int i = 0; i < 10; ++i) write(100);
+    open(2);  // the snapshot's own term then begins after the lost writes
+    for (int i = 0; i < 3; ++i) {
+        write(100);
+        take_snapshot(2);
+    }
+    await([this] { return last.index < (*this)[2].status().base; });
+    check_that_server_1_keeps_its_log();
 }
 
 BOOST_AUTO_TEST_SUITE_END()
