@@ -19,8 +19,8 @@ namespace quorate::inline v1::codecs {
 
 /// Where a name is, among the parts of its struct, variant or enum.
 struct name_place {
-    std::uint32_t key =
-        0;  ///< a hash of the name, of the part's structure and of its parent's place
+    /// A hash of the name, of the part's structure and of its parent's place.
+    std::uint32_t key = 0;
     std::uint8_t position = 0;
     std::string path{};  ///< for messages; it may be empty
 

@@ -210,8 +210,8 @@ struct incoming_snapshot {
     snapshot_id what;
     std::uint64_t done = 0;  ///< see messages::snapshot_reply
     std::uint64_t of = 0;
-    instant moved;  ///< when `done` last rose
-    message offer;  ///< the newest one, of whatever snapshot; its sender hears of the end
+    instant moved;         ///< when `done` last rose
+    message offer;         ///< the newest one, of whatever snapshot; its sender hears of the end
     term_history terms{};  ///< of `what`
     friend bool operator==(incoming_snapshot const&, incoming_snapshot const&) = default;
 };

@@ -279,8 +279,7 @@ public:
         auto const* c = pump_.take_configuration_changed() ? raft.configuration() : nullptr;
         if (!c) return;
         network_.follow(*c, raft.configuration_id());
-        if constexpr (requires { options_.store.log->types(); })
-            options_.store.log->types().note_level(machine_.traits(), c->era.level);
+        note_level(options_, machine_.traits(), c->era.level);
         introduce();
         says_.show(*c, raft.configuration_id());
         tell(identity_.misplaced(*c));

@@ -296,11 +296,20 @@ private:
     bool lacks_names_ = false;  ///< their file is missing, or has other names
 };
 
+/// The options of a host's node, which shares the record of the host's log.
+template <class Options>
+concept shares_type_record = requires(Options const& o) { o.store.log->types(); };
+
+/// The node with these options has reached this level, which may affect other nodes' `first_level`.
+template <class Options>
+void note_level([[maybe_unused]] Options const& o, [[maybe_unused]] machine_traits const& machine,
+                [[maybe_unused]] std::uint32_t level) {
+    if constexpr (shares_type_record<Options>) o.store.log->types().note_level(machine, level);
+}
 /// The highest level with which a node of these options begins a cluster.
 template <class Options>
 std::uint32_t first_level([[maybe_unused]] Options const& o, machine_traits const& machine) {
-    if constexpr (requires { o.store.log->types(); })
-        return o.store.log->types().first_level(machine);
+    if constexpr (shares_type_record<Options>) return o.store.log->types().first_level(machine);
     else return machine.level_known();
 }
 
@@ -324,13 +333,12 @@ auto type_record_in([[maybe_unused]] StoreOptions const& store, [[maybe_unused]]
     } else return no_type_record{};
 }
 /// The record of a node with these options. It uses the file policy of the log store, or else that
-/// of the snapshot store. The nodes of a host share the record of its log.
+/// of the snapshot store.
 template <class Policies, class Options>
 auto make_type_record([[maybe_unused]] Options const& o,
                       [[maybe_unused]] machine_traits const& machine) {
     constexpr bool has_disk = Policies::log_store::blocking;
-    if constexpr (requires { o.store.log->types().view(machine); })
-        return o.store.log->types().view(machine);
+    if constexpr (shares_type_record<Options>) return o.store.log->types().view(machine);
     else if constexpr (has_disk && requires { o.store.files; })
         return type_record_in(o.store, o.store.files, machine);
     else if constexpr (has_disk && requires { o.snapshots.files; })

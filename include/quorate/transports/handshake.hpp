@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/name_place.hpp>
+#include <quorate/codecs/printable.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -24,19 +25,7 @@
 /// function. The bytes are in handshake_format.hpp.
 namespace quorate::inline v1::transports {
 
-/// A text from outside, as it may be shown and logged: what is no printable character of ASCII
-/// becomes "\x1b". Otherwise a stranger could move the cursor of whoever reads the log, or write
-/// lines of its own into it (rule: strangers-cost-little).
-inline std::string printable(std::string_view text) {
-    static constexpr char digits[] = "0123456789abcdef";
-    std::string out;
-    for (char const c : text) {
-        auto const byte = static_cast<unsigned char>(c);
-        if (' ' <= c && c <= '~') out += c;
-        else out.append({'\\', 'x', digits[byte >> 4U], digits[byte & 15U]});
-    }
-    return out;
-}
+using codecs::printable;
 
 /// What a handshake told about a peer. `answered_at` is the address at which the peer was dialled;
 /// empty if the peer dialled.

@@ -257,8 +257,7 @@ public:
     /// Saves the state at this level, and loads it into a fresh machine, which replaces this one.
     /// Throws if that fails, and the machine must not be used then.
     void reload(std::uint32_t level) {
-        level = level == 0 ? level_at_first<Machine>()
-                           : levels::for_machine(level, innermost<Machine>::wrappers);
+        level = usable_level(level, level_at_first<Machine>(), innermost<Machine>::wrappers);
         machines::reload(machine_, [&](reader& in) {
             if (fresh_.renew) fresh_.renew(fresh_.self, machine_);
             if (auto const bad = load_machine(machine_, in, snapshot_version_at<Machine>(level)))

@@ -71,6 +71,13 @@ bool check_freeing([[maybe_unused]] bytes_view bytes) {
     }
 }
 
+/// What a machine with these wrappers may use in a cluster of this level. `at_first` is for a
+/// cluster without levels.
+constexpr std::uint32_t usable_level(std::uint32_t level, std::uint32_t at_first,
+                                     std::uint32_t wrappers) {
+    return level == 0 ? at_first : levels::for_machine(level, wrappers);
+}
+
 /// What the driver knows of a state machine. Its type is known only where commands are applied,
 /// where callers submit them, and where results reach their callers. So a program with ten machines
 /// compiles the rest of the driver once.
@@ -119,7 +126,7 @@ struct machine_traits {
     }
     /// What may be used in a cluster of this level.
     std::uint32_t usable(std::uint32_t level) const {
-        return level == 0 ? level_at_first : levels::for_machine(level, commands.level);
+        return usable_level(level, level_at_first, commands.level);
     }
 };
 

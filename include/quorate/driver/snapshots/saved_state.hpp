@@ -95,10 +95,16 @@ failure load_state(Source& from, Load load, work_progress& progress) {
     return {};
 }
 
-/// The same for the machine of a node.
+/// The same for the machine of a node. `notes` gets what the writer has noticed.
 template <snapshot_stores::chunk_taker Draft>
-failure save(hosted_machine& machine, Draft& to, work_progress& progress) {
-    return save_state([&](writer& out) { return machine.save(out); }, to, progress);
+failure save(hosted_machine& machine, Draft& to, work_progress& progress,
+             codecs::save_notes* notes = nullptr) {
+    auto const write = [&](writer& out) {
+        auto bad = machine.save(out);
+        if (notes) *notes = codecs::field_access::notes(out);
+        return bad;
+    };
+    return save_state(write, to, progress);
 }
 template <snapshot_stores::chunk_giver Source>
 failure load(hosted_machine& machine, Source& from, work_progress& progress) {

@@ -108,12 +108,7 @@ private:
     failure save(hosted_machine& machine) {
         auto& to = draft_.emplace();
         if (auto f = shelf_.use([&](store_type& s) { return s.begin(head_, to); })) return f;
-        auto const write = [&](writer& out) {
-            auto bad = machine.save(out);
-            has_invalid_ = codecs::field_access::notes(out).has_invalid;
-            return bad;
-        };
-        if (auto bad = save_state(write, to, saving_))
+        if (auto bad = driver::save(machine, to, saving_, &notes_))
             return shelf_.use([&](store_type& s) { return s.abandon(to), std::move(bad); });
         return freezes_ ? finish(machine) : failure{};
     }
@@ -132,8 +127,8 @@ private:
     /// Removes the new snapshot if the machine cannot load it (rule: saved-states-load).
     failure check_loads(hosted_machine& machine) {
         auto const& traits = machine.traits();
-        bool const is_due =
-            made_.digest.bytes < traits.trial_load_bytes || (has_invalid_ && !traits.is_durable);
+        bool const is_due = made_.digest.bytes < traits.trial_load_bytes ||
+                            (notes_.has_invalid && !traits.is_durable);
         if (!is_due) return {};
         auto bad = load_on_trial(machine);
         // A node that stops keeps its older snapshot, and its next start tries this one.
@@ -169,8 +164,8 @@ private:
     bool freezes_;
     job job_ = job::none;
     bool runs_ = false;
-    bool has_invalid_ = false;  ///< see codecs::save_notes
-    work_progress saving_;      ///< it also counts the bytes of the trial load
+    codecs::save_notes notes_;
+    work_progress saving_;  ///< it also counts the bytes of the trial load
     instant since_{};
     snapshot_head head_;
     std::optional<draft> draft_;  ///< from `save` until `finish`

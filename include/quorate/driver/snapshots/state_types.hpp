@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/outline.hpp>
+#include <quorate/codecs/printable.hpp>
 #include <quorate/codecs/type_rows.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/errc.hpp>
@@ -40,14 +41,12 @@ namespace quorate::inline v1::driver {
     auto const own = codecs::rows_of(state, machines::release_in(head.version));
     if (std::ranges::equal(codecs::encode_rows(own).view(), head.state_types.view())) return {};
     auto const stored = codecs::decode_rows(head.state_types.view());
-    auto change =
+    auto const change =
         stored.empty() ? "the record of its types is invalid" : codecs::find_change(stored, own);
     if (change.empty()) return {};
-    for (char& c : change)  // the text may come from a peer (rule: text-stays-text)
-        if (static_cast<unsigned char>(c) < ' ' || c == '\x7F') c = '?';
     return {errc::wrong_policies,
             codecs::concat({"this program's state differs from that in the snapshot at index ",
-                            head.base.at.index.value, ": ", change,
+                            head.base.at.index.value, ": ", codecs::printable(change),
                             "; undo that change, declare a new field with quorate::since, or ",
                             "write save and load (see doc/snapshots.md)"})};
 }

@@ -32,6 +32,15 @@
 
 namespace quorate::inline v1::driver {
 
+/// What a program of the level `known` lacks for `wanted`. Scripts read the text of a level, so that
+/// does not name `with_state_types`.
+[[gnu::cold]] inline std::string level_shortfall(std::uint32_t known, std::uint32_t wanted) {
+    if (levels::covers(known | levels::with_state_types, wanted))
+        return "does not record the types of its state";
+    return codecs::concat(
+        {"supports level ", levels::text(known), " at most, not level ", levels::text(wanted)});
+}
+
 /// The membership change that a caller at this node waits for, one at a time. Before it asks the
 /// core for the change, this node asks who answers at addresses that are new. Used on the node's
 /// strand.
@@ -224,15 +233,9 @@ private:
                 return;
             auto const name = codecs::concat({"membership change: node ", m.who.id.value});
             bad = {errc::configuration_invalid,
-                   !known ? name + " is not connected, so its level is unknown; start it"
-                   : levels::supports(*known, wanted_->level) &&
-                           levels::covers(*known, wanted_->level & levels::with_zones)
-                       ? name +
-                             " does not record the types of its state; upgrade the program "
-                             "on that node first"
-                       : codecs::concat({name, " supports level ", levels::text(*known),
-                                         " at most, not level ", levels::text(wanted_->level),
-                                         "; upgrade the program on that node first"})};
+                   known ? codecs::concat({name, " ", level_shortfall(*known, wanted_->level),
+                                           "; upgrade the program on that node first"})
+                         : name + " is not connected, so its level is unknown; start it"};
         };
         now.for_each_member(check);
         std::ranges::for_each(next.members, check);
