@@ -145,7 +145,9 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// A node loads each new snapshot into a temporary fresh machine, and discards the snapshot if that
 /// fails. This needs memory for a second state, so it is done only for snapshots of fewer than
 /// `static constexpr std::uint64_t trial_load_bytes`, by default 64 MiB, and for those in which the
-/// codec has written an invalid value. It is never done for a durable machine.
+/// codec has written an invalid value. It is never done for a durable machine, or if the limit is
+/// 0. That is the default for a machine that may share its state with a fresh one: it has no
+/// `fresh`, and is empty, or is trivially copyable and may hold a pointer.
 template <class M>
 concept snapshottable_machine = requires(M& m, M const& c, writer& out, reader& in) {
     { c.save(out) } -> std::same_as<void>;

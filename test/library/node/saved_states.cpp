@@ -9,6 +9,7 @@
 #include <quorate/context.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/machines/shared_state.hpp>
 #include <quorate/node.hpp>
 #include <quorate/node/rehearsal.hpp>
 #include <quorate/since.hpp>
@@ -110,6 +111,29 @@ struct forgetful_journal : new_journal {
     }
     void load(quorate::reader& in) { new_journal::load(in); }
 };
+
+struct outside_store {
+    std::int64_t balance = 0;
+    int loads = 0;
+};
+outside_store the_store;
+/// All its copies share one state.
+struct store_adapter {
+    using command = deposit;
+    using result = std::int64_t;
+    result apply(deposit d) const { return store->balance += d.amount; }
+    void save(quorate::writer& out) const { out(store->balance); }
+    void load(quorate::reader& in) const {
+        in(store->balance);
+        ++store->loads;
+    }
+    outside_store* store = &the_store;
+};
+struct adapter_of_globals {
+    static void load(quorate::reader& /*in*/) {}
+};
+static_assert(quorate::machines::may_share_state<adapter_of_globals>);
+static_assert(!quorate::machines::may_share_state<counter>);
 
 /// Starts a node with another program, while the cluster's own one is stopped.
 template <class Machine, class Cluster>
@@ -243,6 +267,15 @@ BOOST_AUTO_TEST_CASE(a_snapshot_that_does_not_load_replaces_neither_the_last_one
     c.open(1);
     c.await_protection();
     BOOST_TEST(c.try_write(1, new_journal::command{deposit{2}}).value == 5);
+}
+
+// Commands are applied during a trial load, so it would undo them.
+BOOST_AUTO_TEST_CASE(a_snapshot_is_not_loaded_on_trial_into_the_store_of_the_running_machine) {
+    wal_test::temporary_directory const folder;
+    program<store_adapter> p{folder.path()};
+    p.write(deposit{5});
+    p.snapshot();
+    BOOST_TEST(the_store.loads == 0);
 }
 
 // (rule: saved-states-load)

@@ -21,6 +21,7 @@
 #include <quorate/known_types.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/machines/markers.hpp>
+#include <quorate/machines/shared_state.hpp>
 #include <quorate/machines/signatures.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
@@ -111,7 +112,9 @@ struct machine_traits {
     std::string (*stored_result_text)(std::uint32_t alternative);
     /// Null unless its command has quorate::with_time.
     timing::functions const* time;
-    /// A new snapshot of fewer bytes is loaded once before it counts (rule: saved-states-load).
+    /// Whether a temporary second machine may load a snapshot (rule: saved-states-load).
+    bool allows_trial_load;
+    /// If so, a new snapshot of fewer bytes is loaded once before it counts.
     std::uint64_t trial_load_bytes;
     /// Null at a witness.
     codecs::command_outlines* outlines;
@@ -243,12 +246,20 @@ constexpr codecs::outline const* state_outline() {
     else return nullptr;
 }
 
+template <class Own>
+concept declares_trial_load = requires { Own::trial_load_bytes; };
+
+template <class Machine, class Own>
+constexpr bool allows_trial_load() {
+    if constexpr (durable_machine<Machine>) return false;
+    else if constexpr (declares_trial_load<Own>) return Own::trial_load_bytes != 0;
+    else return !machines::may_share_state<Own>;
+}
 /// See `trial_load_bytes` in state_machine.hpp.
 template <class Machine, class Own>
 constexpr std::uint64_t trial_load_bytes() {
     constexpr auto sessions = levels::with_sessions | levels::with_session_window;
-    if constexpr (durable_machine<Machine>) return 0;
-    else if constexpr (requires { Own::trial_load_bytes; }) return Own::trial_load_bytes;
+    if constexpr (declares_trial_load<Own>) return Own::trial_load_bytes;
     else if constexpr (has_state_outline<Own> && (innermost<Machine>::wrappers & ~sessions) == 0)
         return codecs::always_decodes<Own>() ? 0 : machines::trial_load_bytes_default;
     else return machines::trial_load_bytes_default;
@@ -284,6 +295,7 @@ constexpr machine_traits traits_of() {
     traits.is_durable = durable_machine<Machine>;
     traits.prefers_large_turns = durable_machine<Machine> || batching_machine<Machine>;
     traits.has_markers = machines::has_markers<typename own::command>;
+    traits.allows_trial_load = allows_trial_load<Machine, own>();
     traits.trial_load_bytes = trial_load_bytes<Machine, own>();
     if constexpr (codable<command>) traits.outlines = &outlines_of<own>;
     traits.state = state_outline<Machine>();

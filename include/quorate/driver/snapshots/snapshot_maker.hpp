@@ -127,9 +127,8 @@ private:
     /// Removes the new snapshot if the machine cannot load it (rule: saved-states-load).
     failure check_loads(hosted_machine& machine) {
         auto const& traits = machine.traits();
-        bool const is_due = made_.digest.bytes < traits.trial_load_bytes ||
-                            (notes_.has_invalid && !traits.is_durable);
-        if (!is_due) return {};
+        bool const is_due = made_.digest.bytes < traits.trial_load_bytes || notes_.has_invalid;
+        if (!is_due || !traits.allows_trial_load) return {};
         auto bad = load_on_trial(machine);
         // A node that stops keeps its older snapshot, and its next start tries this one.
         if (!bad || bad.code == errc::cancelled || saving_.must_end) return {};

@@ -1,0 +1,30 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_MACHINES_SHARED_STATE_HPP
+#define QUORATE_MACHINES_SHARED_STATE_HPP
+
+#include <array>
+#include <bit>
+#include <cstddef>
+#include <quorate/state_machine.hpp>
+#include <type_traits>
+
+namespace quorate::inline v1::machines {
+
+/// A type that certainly holds no pointer: std::bit_cast to one that does is no constant expression.
+/// A large type is not examined, to bound the compiler's work.
+template <class T>
+concept pointer_free = std::is_trivially_copyable_v<T> && sizeof(T) <= 4096 && requires {
+    typename std::bool_constant<(
+        static_cast<void>(std::bit_cast<T>(std::array<std::byte, sizeof(T)>{})), true)>;
+};
+
+/// A machine that probably keeps its state elsewhere, so that loading a second instance would
+/// overwrite the state of the first: it has no fields, or pointers that it cannot own.
+template <class M>
+concept may_share_state = !saves_fields<M> && !renewal<M>::has_fresh &&
+                          (std::is_empty_v<M> || (renewal<M>::is_copied && !pointer_free<M>));
+
+}  // namespace quorate::inline v1::machines
+
+#endif
