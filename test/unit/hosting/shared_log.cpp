@@ -21,6 +21,7 @@
 #include <quorate/testing/log_store_suite.hpp>
 #include <quorate/testing/snapshot_store_suite.hpp>
 #include <string>
+#include <support/shared_log_rig.hpp>
 #include <support/states_trial.hpp>
 #include <support/temporary_directory.hpp>
 #include <tuple>
@@ -30,6 +31,7 @@
 BOOST_AUTO_TEST_SUITE(hosting_shared_log)
 
 using namespace quorate;
+using namespace shared_log_test;
 using namespace std::chrono_literals;
 using states_trial::count_snapshots;
 using states_trial::receive_sample;
@@ -38,109 +40,6 @@ using testing::crash_files;
 using testing::make_run;
 
 namespace {
-
-struct counts {
-    int syncs = 0;
-    int direct_writes = 0;
-    int notices = 0;
-};
-struct counting_observer {
-    void on(events::disk_used const& e) const { seen->syncs += e.call == "sync" ? 1 : 0; }
-    void on(events::direct_write_ended const&) const { ++seen->direct_writes; }
-    void on(events::notice const&) const { ++seen->notices; }
-    counts* seen = nullptr;
-};
-struct policies {
-    using executor = boost::asio::io_context::executor_type;
-    using blocking_executor = executor;
-    using clock = quorate::clocks::manual;
-    using observer = counting_observer;
-    using log_store = log_stores::wal<crash_files>;
-    using snapshot_store = snapshot_stores::files<crash_files>;
-};
-using shared_log = hosting::shared_log<policies>;
-using group_store = shared_log::group_store;
-static_assert(log_store<group_store> && log_stores::log_sharer<group_store>);
-static_assert(snapshot_store<shared_log::group_snapshots>);
-
-constexpr std::size_t small_bytes = 250;
-
-/// A shared log on one thread. Destroying it is a crash: the context ends first.
-struct rig {
-    using log_type = shared_log;
-
-    explicit rig(crash_files files, std::uint64_t slack_bytes = 1U << 20U,
-                 std::uint64_t group_bytes_max = 1U << 20U, std::uint64_t small_max = small_bytes) {
-        log = shared_log::make(io.get_executor(), shared_log::strand_type{io.get_executor()},
-                               {.store = {.directory = "d", .segment_bytes = 8192, .files = files},
-                                .clock = clock,
-                                .observer = {&seen},
-                                .slack_bytes = slack_bytes,
-                                .group_bytes_max = group_bytes_max,
-                                .small_state_bytes_max = small_max});
-    }
-    void run() {
-        io.restart();
-        io.poll();
-    }
-    void pass(duration time) {
-        clock.advance(time);
-        run();
-    }
-    template <class Call>
-    failure result_of(Call call) {
-        auto const result = std::make_shared<failure>(failure{errc::not_running, "no answer"});
-        call([result](failure f) { *result = std::move(f); });
-        run();
-        return *result;
-    }
-    failure open(node_id id = {3}, cluster_id name = {5, 6}) {
-        return result_of([&](auto const& done) {
-            log->async_open(id, {1, 2}, name, done,
-                            [this](failure const& f) { failures.push_back(f); });
-        });
-    }
-    failure settle() {
-        return result_of([&](auto const& done) { log->when_durable(done); });
-    }
-    failure close() {
-        return result_of([&](auto const& done) { log->async_close([done] { done({}); }); });
-    }
-    /// The opened store of a group, which is created if it is missing.
-    group_store& store_of(std::uint64_t group) {
-        if (!log->has({group})) log->create({group}, {group, 1});
-        BOOST_REQUIRE(!settle());
-        auto& store =
-            stores.insert_or_assign(group, group_store{log->store_options({group})}).first->second;
-        failure bad;
-        std::tie(found, bad) = store.open({open_mode::must_exist, {3}, {}});
-        BOOST_REQUIRE(!bad);
-        return store;
-    }
-    /// Begins a sync as a node does. True if it has to wait.
-    bool begin_sync(group_store& store) {
-        store.begin_sync();
-        return store.when_durable([this] { ++resumed; });
-    }
-    failure sync(group_store& store) {
-        static_cast<void>(begin_sync(store));
-        run();
-        return store.sync();
-    }
-
-    counts seen;
-    int resumed = 0;
-    recovered_log found;  ///< by the last `store_of`
-    std::vector<failure> failures;
-    quorate::clocks::manual clock;
-    shared_log::pointer log;
-    std::map<std::uint64_t, group_store> stores;
-    boost::asio::io_context io;
-};
-
-struct open_rig : rig {
-    explicit open_rig(crash_disk& disk) : rig{crash_files{disk}} { BOOST_REQUIRE(!open()); }
-};
 
 /// Group 1 as a log store for the kits. Group 2 writes so much with each sync that the log is
 /// cleaned all the time, and group 3 is only moved.
@@ -388,9 +287,12 @@ BOOST_AUTO_TEST_CASE(a_commit_index_is_stored_with_any_write_when_quiet_and_at_t
     store.append(make_run(1, 1, 5, 10));
     store.save_joined({1});
     BOOST_REQUIRE(!r.sync(store));
+    auto const syncs = r.seen.syncs + r.seen.direct_writes;
     store.save_commit({2});
+    r.run();
     other.save_joined({1});
     BOOST_REQUIRE(!r.sync(other));
+    BOOST_TEST(r.seen.syncs + r.seen.direct_writes == syncs + 1);
     BOOST_TEST(stored() == 2U);
     for (int i = 0; i < 3; ++i) r.pass(1s);
     store.save_commit({3});
