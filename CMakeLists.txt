@@ -63,6 +63,13 @@ target_include_directories(quorate INTERFACE
     "$<BUILD_INTERFACE:${CMAKE_CURRENT_SOURCE_DIR}/include>"
     "$<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>")
 target_link_libraries(quorate INTERFACE Boost::headers Threads::Threads)
+# If Boost is a subproject, Boost::headers is empty, and each library has its own folder. Linking
+# those targets would also build and link their sources, which quorate does not need.
+foreach(name asio assert beast config container core describe endian intrusive json pfr smart_ptr
+        system throw_exception unordered)
+    set(folders "$<TARGET_PROPERTY:Boost::${name},INTERFACE_INCLUDE_DIRECTORIES>")
+    target_include_directories(quorate INTERFACE "$<$<TARGET_EXISTS:Boost::${name}>:${folders}>")
+endforeach()
 if(WIN32)  # the sockets of Asio
     target_link_libraries(quorate INTERFACE ws2_32 mswsock bcrypt)
 endif()

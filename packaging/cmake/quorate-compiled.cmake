@@ -84,7 +84,10 @@ endif()
 function(quorate_add_compiled_part name)
     cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "HEADERS;SEPARATE;LINK")
     add_library(quorate_${name} STATIC EXCLUDE_FROM_ALL)
-    add_library(quorate::${name} ALIAS quorate_${name})
+    # With an alias, install(EXPORT) would refuse each library that links it.
+    add_library(quorate::${name} INTERFACE IMPORTED GLOBAL)
+    set_target_properties(quorate::${name} PROPERTIES
+        INTERFACE_LINK_LIBRARIES quorate_${name} SYSTEM OFF)
     foreach(header IN LISTS arg_HEADERS)
         string(REGEX REPLACE "\\.hpp$" ".cpp" source "${header}")
         string(REPLACE "/" "-" source "${source}")
