@@ -29,7 +29,7 @@ inline void extend(term_history& history, term_run run) {
 inline bool contradicts(term_history const& history, log_id entry) {
     for (auto run = history.rbegin(); run != history.rend(); ++run)
         if (run->first <= entry.index) return run->term != entry.term;
-    return false;
+    return !history.empty() && history.front().term < entry.term;  // terms never fall
 }
 
 [[gnu::cold]] inline shared_bytes encode_history(term_history const& history) {

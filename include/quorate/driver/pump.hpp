@@ -378,7 +378,7 @@ private:
     }
 
     void stage(core::writes::save_ballot const& w, entry_runs const&) {
-        disk_.store().save_ballot(w.ballot);
+        disk_.save_ballot(w.ballot);
     }
     void stage(core::writes::truncate_after const& w, entry_runs const&) {
         waiters_.time().on_cut(w.last, false);

@@ -118,16 +118,20 @@ public:
         appended_bytes_ += r.bytes.size();
         store_.append(std::move(r));
     }
+    void save_ballot(ballot const& b) {
+        store_.save_ballot(b);
+        staged_.has_ballot = true;
+    }
     void bind_cluster(cluster_id c) {
         store_.bind_cluster(c);
         staged_.binding = true;
     }
 
     /// This entry is committed and durable. The store gets its index with the next sync, mark or
-    /// close (rule: committed-entries-stay).
+    /// close (rule: committed-entries-stay). The call is ignored until the ballot is durable.
     void note_commit(log_index i) {
         if constexpr (log_stores::commit_keeper<Store>) {
-            if (i <= commit_) return;
+            if (i <= commit_ || has_unsynced_ballot()) return;
             commit_ = i;
             unmarked_ = true;
             if constexpr (log_stores::log_sharer<Store>) save_commit();  // which has its own marks
@@ -348,6 +352,9 @@ private:
         if constexpr (log_stores::commit_keeper<Store>)
             if (commit_) store_.save_commit(commit_);
     }
+    bool has_unsynced_ballot() const {
+        return staged_.has_ballot || syncing_.has_ballot || (next_ && next_->what.has_ballot);
+    }
     bool has_next() const { return next_ && next_->what.entries != 0; }
     template <class Call>
     bool attempt(Call call) {
@@ -395,6 +402,7 @@ private:
         core::sequence upto;  ///< the core's newest write in it; none if it holds none
         std::uint64_t entries = 0;
         std::uint64_t bytes = 0;
+        bool has_ballot = false;
         bool binding = false;     ///< the store was bound to a cluster
         bool maintained = false;  ///< a piece of maintenance was done
         bool is_early = false;    ///< its write started during the previous sync

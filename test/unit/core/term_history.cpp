@@ -11,13 +11,13 @@ BOOST_AUTO_TEST_SUITE(core_term_history)
 using namespace quorate;
 using core::term_history;
 
-BOOST_AUTO_TEST_CASE(only_a_known_other_term_contradicts_an_entry) {
+BOOST_AUTO_TEST_CASE(an_entry_contradicts_a_history_that_cannot_have_its_term) {
     term_history const history{{{2}, {3}}, {{4}, {5}}};
     std::uint64_t const term_at[] = {0, 0, 0, 2, 2, 4, 4};  // 0 is unknown
     for (std::uint64_t i = 0; i != 7; ++i)
         for (std::uint64_t t = 1; t != 6; ++t)
             BOOST_TEST(core::contradicts(history, {{t}, {i}}) ==
-                       (term_at[i] != 0 && term_at[i] != t));
+                       (term_at[i] == 0 ? 2 < t : term_at[i] != t));
 }
 
 BOOST_AUTO_TEST_CASE(a_history_keeps_the_first_index_of_its_newest_terms) {

@@ -22,6 +22,8 @@ struct maintained_store : log_stores::memory {
     using memory::memory;
     int pieces = 4;  ///< of maintenance that are left
     failure bad;
+    log_index commit;
+    void save_commit(log_index i) { commit = i; }
     bool is_maintenance_due() const { return pieces != 0; }
     failure maintain() { return --pieces, bad; }
     static bool submit_sync(int) { throw std::runtime_error{"no memory"}; }
@@ -333,6 +335,20 @@ BOOST_AUTO_TEST_CASE(maintenance_that_fails_is_told) {
     BOOST_REQUIRE(lane.begin(false, {}));
     lane.run();
     BOOST_TEST(lane.end({}).bad.text == "broken");
+}
+
+// (rule: committed-entries-stay)
+BOOST_AUTO_TEST_CASE(a_commit_index_is_not_stored_before_the_term_in_which_it_was_learned) {
+    lane_type lane{{}};
+    lane.store().pieces = 0;
+    lane.save_ballot({{4}, {}});
+    lane.note_commit({10});
+    BOOST_TEST(call(lane) == "sync");
+    BOOST_TEST(lane.store().commit.value == 0U);
+    lane.note_commit({10});
+    lane.store().save_joined({1});
+    BOOST_TEST(call(lane) == "sync");
+    BOOST_TEST(lane.store().commit.value == 10U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
