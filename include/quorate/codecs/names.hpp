@@ -58,14 +58,18 @@ constexpr std::string_view unqualified_name(std::string_view type) {
     return last_identifier(type);
 }
 
+/// The whole name, as this compiler spells it.
 template <class T>
-consteval std::string_view find_type_name() {
+consteval std::string_view find_qualified_name() {
     constexpr std::string_view known = "double";
     constexpr auto probe = signature_with_type<double>();
     constexpr auto begin = probe.rfind(known);
     auto const signature = signature_with_type<T>();
-    return unqualified_name(
-        signature.substr(begin, signature.size() + known.size() - probe.size()));
+    return signature.substr(begin, signature.size() + known.size() - probe.size());
+}
+template <class T>
+consteval std::string_view find_type_name() {
+    return unqualified_name(find_qualified_name<T>());
 }
 
 /// Storage for a T that is never constructed; only the addresses of its fields are used. Unlike an
@@ -128,6 +132,10 @@ struct stored_name {
 /// The name of a class or enum, without namespaces and template arguments.
 template <class T>
 inline constexpr stored_name<find_type_name<T>().size()> stored_type_name{find_type_name<T>()};
+
+template <class T>
+inline constexpr stored_name<find_qualified_name<T>().size()> stored_qualified_name{
+    find_qualified_name<T>()};
 
 template <class T, std::size_t Index>
 inline constexpr stored_name<find_field_name<T, Index>().size()> stored_field_name{

@@ -7,10 +7,12 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
 #include <quorate/codecs/kinds.hpp>
 #include <quorate/codecs/names.hpp>
 #include <quorate/codecs/type_text.hpp>
 #include <span>
+#include <string>
 #include <string_view>
 #include <type_traits>
 #include <utility>
@@ -50,20 +52,38 @@ struct command_outlines {
 inline constexpr std::size_t named_enumerators = 64;
 
 /// The name of an alternative. Those of the standard library's types differ between compilers.
-template <class T>
+template <class T, bool IsQualified = false>
 constexpr std::string_view alternative_name() {
     if constexpr (has_json_name<T> &&
                   requires { typename std::bool_constant<std::string_view{T::json_name}.empty()>; })
         return T::json_name;
     else if constexpr (shape<T>::is == kind::signature)
         return []<class Command, class Result>(type_list<Command, Result>) {
-            return alternative_name<Command>();
+            return alternative_name<Command, IsQualified>();
         }(typename shape<T>::parts{});
+    else if constexpr (IsQualified) return stored_qualified_name<T>.view();
     else if constexpr ((codable_aggregate<T> && shape<T>::is == kind::product) || hooked<T> ||
                        shape<T>::is == kind::enumeration)
         return stored_type_name<T>.view();
     else return {};
 }
+
+template <class... T>
+constexpr bool is_ambiguous(std::string_view name, type_list<T...> /*alternatives*/) {
+    int count = 0;
+    for (auto const other : {alternative_name<T>()...}) count += other == name ? 1 : 0;
+    return !name.empty() && 1 < count;
+}
+/// Tells `users::erase` from `orders::erase` in one variant. If another compiler spells these names
+/// differently, that counts as a renaming.
+template <class Variant, class T>
+constexpr std::string_view distinct_name() {
+    return alternative_name<T, is_ambiguous(alternative_name<T>(),
+                                            typename shape<Variant>::parts{})>();
+}
+
+/// Fingerprints call all integers of one byte "byte", because the sign of `char` varies.
+inline std::string signed_byte_text() { return "i8"; }
 
 template <class T>
 struct outline_of;
@@ -71,7 +91,7 @@ struct outline_of;
 template <class T, std::size_t Index, class Part>
 constexpr outline_part part_of() {
     constexpr auto const* type = &outline_of<typename encoded_as<Part>::type>::value;
-    if constexpr (shape<T>::is == kind::variant) return {alternative_name<Part>(), type};
+    if constexpr (shape<T>::is == kind::variant) return {distinct_name<T, Part>(), type};
     else if constexpr (shape<T>::is == kind::product && codable_aggregate<T>)
         return {stored_field_name<T, Index>.view(), type};
     else if constexpr (shape<T>::is == kind::signature && Index == 1) return {"result", type};
@@ -106,6 +126,7 @@ struct outline_of {
     }();
     static constexpr text_function text = [] {
         if constexpr (has_text) return &type_text<T>;
+        else if constexpr (std::is_same_v<T, signed char>) return &signed_byte_text;
         else return text_function{};
     }();
     static constexpr outline value{is, shape<T>::extent, parts, text};

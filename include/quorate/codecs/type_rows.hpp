@@ -76,14 +76,31 @@ inline type_row const* find_row(type_rows const& rows, std::string_view place) {
     return path;
 }
 
-/// Precondition: the row is not the first.
+inline bool is_variant_row(type_row const& row) {
+    return row.type == kind_text(kind::variant, 0, {}, {});
+}
+/// Whether `rows` describe a struct or the like that lacks this part. A variant may lack its last
+/// alternatives, because a value that uses one does not decode.
+inline bool lacks_part(type_rows const& rows, type_row const& part) {
+    if (part.type.empty() || find_row(rows, part.place)) return false;
+    auto const* const parent = find_row(rows, part.place.substr(0, part.place.size() - 1));
+    return parent && !is_variant_row(*parent);
+}
+
+/// The key leaves out alternatives and enumerators, which may be appended in the same edit that
+/// moves the part. Precondition: the row is not the first.
 [[gnu::cold]] inline name_place place_of(type_rows const& rows, std::size_t at) {
     std::string_view const place = rows[at].place;
     fnv hash;
     hash.text(place.substr(0, place.size() - 1));
     hash.text(rows[at].name);
-    for (auto i = at; i < rows.size() && rows[i].place.starts_with(place); ++i)
-        if (!rows[i].type.empty()) hash.text(rows[i].type);
+    type_row const* variant = nullptr;
+    for (auto i = at; i < rows.size() && rows[i].place.starts_with(place); ++i) {
+        auto const& row = rows[i];
+        if (row.type.empty() || (variant && row.place.starts_with(variant->place))) continue;
+        hash.text(row.type);
+        if (is_variant_row(row)) variant = &row;
+    }
     return {static_cast<std::uint32_t>(hash.value() ^ (hash.value() >> 32U)),
             static_cast<std::uint8_t>(place.back()), path_of(rows, place)};
 }
@@ -106,7 +123,7 @@ inline type_row const* find_row(type_rows const& rows, std::string_view place) {
 }
 
 /// Says why `own` would misread the bytes of `stored`; empty if it reads them correctly. It may
-/// have other names, and more alternatives at the end of a variant.
+/// have other names, and more or fewer alternatives at the end of a variant.
 [[gnu::cold]] inline std::string find_change(type_rows const& stored, type_rows const& own) {
     auto const name = [](type_rows const& rows, type_row const& row) {
         auto const path = path_of(rows, row.place);
@@ -122,18 +139,12 @@ inline type_row const* find_row(type_rows const& rows, std::string_view place) {
     if (auto const* const moved = find_moved(own_places, places(stored)))
         return moved->path + " has moved";
     for (auto const& row : stored) {
-        if (row.type.empty()) continue;
-        auto const* const now = find_row(own, row.place);
-        if (!now) return name(stored, row) + " is missing";
-        if (now->type != row.type)
+        if (lacks_part(own, row)) return name(stored, row) + " is missing";
+        if (auto const* const now = find_row(own, row.place); now && now->type != row.type)
             return concat({name(own, *now), " is ", now->type, " but was saved as ", row.type});
     }
-    for (auto const& row : own) {
-        if (row.type.empty() || find_row(stored, row.place)) continue;
-        auto const* const parent = find_row(stored, row.place.substr(0, row.place.size() - 1));
-        if (parent && parent->type != kind_text(kind::variant, 0, {}, {}))
-            return name(own, row) + " is new";
-    }
+    for (auto const& row : own)
+        if (lacks_part(stored, row)) return name(own, row) + " is new";
     return {};
 }
 
