@@ -3,6 +3,7 @@
 #ifndef QUORATE_HOSTING_REPLICA_DIRECTORIES_HPP
 #define QUORATE_HOSTING_REPLICA_DIRECTORIES_HPP
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <cstddef>
@@ -49,6 +50,17 @@ public:
     }
     std::string machine_of(group_id group, incarnation store) const {
         return path_of(machines, name_of(group, store));
+    }
+
+    /// The groups that have a directory for snapshots, in ascending order; none after a failure.
+    /// Blocks.
+    std::vector<group_id> groups_with_snapshots() {
+        std::vector<std::string> names;
+        if (files_.list(path_ + snapshots, names)) return {};
+        std::vector<group_id> groups(names.size());
+        std::transform(names.begin(), names.end(), groups.begin(), group_of_directory);
+        std::sort(groups.begin(), groups.end());
+        return groups;
     }
 
     /// Makes the names of the machines' directories durable, because a database syncs only what is

@@ -138,17 +138,19 @@ public:
     [[gnu::cold]] failure check_types(driver::machine_traits const& machine) {
         auto bad = types_.open(settings_.store.files, settings_.store.directory, machine, store_);
         unsigned files_left = 8;
+        auto const with_files =
+            machine.state ? directories_.groups_with_snapshots() : std::vector<group_id>{};
         journal_.images().for_each([&](group_image const& image) {
             auto const& configurations = image.log.outline().configurations;
             if (bad || image.group == catalog().group || configurations.empty()) return;
             auto const level = membership::era_of(configurations.back().payload.view()).level;
             types_.note_level(machine, level);
-            if (!machine.state || (level & levels::with_state_types) == 0) return;
+            if (!driver::records_state_types(machine, level)) return;
             if (image.state) {
                 bad = driver::check_state_types(machine, image.state->head());
-            } else if (image.log.base().index && files_left != 0) {
-                --files_left;
-                bad = check_snapshot_file(image.group, machine);
+            } else if (files_left != 0 &&
+                       std::binary_search(with_files.begin(), with_files.end(), image.group)) {
+                bad = check_snapshot_file(image.group, machine, files_left);
             }
             if (bad) bad.text = codecs::concat({"group ", image.group.value, ": ", bad.text});
         });
@@ -329,13 +331,16 @@ private:
     image_pointer find(group_id group) const {
         return is_open_ ? journal_.images().find(group) : nullptr;
     }
-    /// Any other fault is left to the group's node, which may be able to repair it. Blocks.
-    failure check_snapshot_file(group_id group, driver::machine_traits const& machine) {
+    /// Any other fault is left to the group's node, which may be able to repair it. Only a file
+    /// that records types counts against `files_left`. Blocks.
+    failure check_snapshot_file(group_id group, driver::machine_traits const& machine,
+                                unsigned& files_left) {
         auto const bad = driver::guarded("the file policy", [&] {
             group_snapshots snapshots{snapshot_options(group)};
             auto const whole = snapshots.open().first.whole;
             typename group_snapshots::source newest;
             if (whole.empty() || snapshots.pin(whole.back(), newest)) return failure{};
+            if (!newest.head().state_types.empty()) --files_left;
             return driver::check_state_types(machine, newest.head());
         });
         return bad.code == errc::wrong_policies ? bad : failure{};

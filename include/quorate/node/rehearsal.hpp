@@ -14,6 +14,7 @@
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/type_record.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/errc.hpp>
@@ -251,6 +252,8 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
     rehearsal out;
     work_progress unseen;
     bad = driver::check_has_data("rehearse", log.identity.store, copy.witness);
+    if (!bad)
+        bad = driver::make_type_record<Policies>(copy, machine.traits()).open(log.identity.store);
     if (!bad) bad = shelf.restore(log, machine, unseen);
     if (!bad) bad = rehearsals::rewind(shelf, log, machine, plan);
     if (!bad) bad = rehearsals::replay(store, log, machine, plan, out);

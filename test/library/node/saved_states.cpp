@@ -62,6 +62,12 @@ using swapped_fields = account<limit_first, deposit, withdraw>;
 using swapped_commands = account<balance_first, withdraw, deposit>;
 using tiered = account<with_tier, deposit, withdraw, quorate::release<2>>;
 
+/// It saves the same bytes without a record of their types, as earlier releases did.
+struct untyped : original {
+    void save(quorate::writer& out) const { out(state); }
+    void load(quorate::reader& in) { in(state); }
+};
+
 /// Its `load` appends, which is right for a fresh machine only.
 template <class... Marker>
 struct journal {
@@ -195,6 +201,7 @@ BOOST_AUTO_TEST_CASE(a_restore_and_a_rehearsal_refuse_other_fields) {
         first.snapshot();
     }
     BOOST_TEST(mentions(quorate::rehearse<swapped_fields>(o).second.text, "state.limit has moved"));
+    BOOST_TEST(mentions(quorate::rehearse<swapped_commands>(o).second.text, "withdraw has moved"));
     BOOST_TEST(quorate::rehearse<original>(o).second.text == "");
 
     std::filesystem::directory_iterator const backup{o.store.directory + "/snapshots"};
@@ -216,6 +223,18 @@ BOOST_AUTO_TEST_CASE(snapshots_record_the_types_only_after_an_upgrade) {
     BOOST_TEST(!check_state_types(swapped, head));
     describe_state(traits, traits.level_known(), head);
     BOOST_TEST(check_state_types(swapped, head).code == errc::wrong_policies);
+}
+
+BOOST_AUTO_TEST_CASE(an_upgrade_records_the_types_without_further_writes) {
+    wal_test::temporary_directory const folder;
+    program<untyped>{folder.path()}.write(deposit{250});
+    auto const index = program<untyped>{folder.path()}.snapshot();
+    {
+        program<original> upgraded{folder.path()};
+        upgraded.raise_level();
+        upgraded.await_compaction(index);
+    }
+    BOOST_TEST(program<swapped_fields>{folder.path()}.reports("state.limit has moved"));
 }
 
 // (rule: upgrades-reset-new-fields)

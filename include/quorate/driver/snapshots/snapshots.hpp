@@ -231,6 +231,7 @@ public:
             drop_outdated_fetch();
             if (database_) settle_database();
         }
+        replace_untyped_snapshot();
         pass_missed_point();
         take_early_step();
         machine_.stay_within_disk(!is_saving() && is_due());
@@ -475,6 +476,12 @@ private:
         says_.tell(events::snapshot_made{report});
         callers_.on_ended(errc::ok, report);
     }
+    /// Without a new snapshot after the upgrade, a quiet cluster might never record its types.
+    void replace_untyped_snapshot() {
+        if (!records_state_types(machine_.traits(), machine_.past().era.level))
+            has_untyped_snapshot_ = schedule_.newest().at.index || is_saving();
+        else if (std::exchange(has_untyped_snapshot_, false)) schedule_.ask();
+    }
     void take_early_step() {
         if (!early_.is_asked() || is_saving() || is_due() || !schedule_.may_begin(pump_.now()))
             return;
@@ -684,6 +691,7 @@ private:
     instant next_try_;
     std::uint64_t differences_ = 0;
     bool is_stopped_ = false;
+    bool has_untyped_snapshot_ = false;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
     std::atomic<bool> is_fetch_queued_{false};
     std::atomic<bool> is_send_queued_{false};

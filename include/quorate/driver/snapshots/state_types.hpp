@@ -23,12 +23,17 @@
 /// Writes and checks `snapshot_head::state_types` (rule: stored-bytes-keep-their-type). Pure.
 namespace quorate::inline v1::driver {
 
+/// Whether a snapshot at this level records the types of the state.
+inline bool records_state_types(machine_traits const& machine, std::uint32_t level) {
+    // A wrapper may use the same bit, which then keeps no earlier release out.
+    return machine.state && (level & ~machine.commands.level & levels::with_state_types) != 0;
+}
+
 /// Fills in what a snapshot at this level says of its state.
 [[gnu::cold]] inline void describe_state(machine_traits const& machine, std::uint32_t level,
                                          snapshot_head& head) {
     head.version = machine.snapshot_version(machine.usable(level));
-    // A wrapper may use the same bit, which then keeps no earlier release out.
-    if (!machine.state || (level & ~machine.commands.level & levels::with_state_types) == 0) return;
+    if (!records_state_types(machine, level)) return;
     auto rows =
         codecs::encode_rows(codecs::rows_of(*machine.state, machines::release_in(head.version)));
     if (rows.size() <= snapshot_head::state_types_max) head.state_types = std::move(rows);

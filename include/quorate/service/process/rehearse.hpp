@@ -18,6 +18,7 @@
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/type_record.hpp>
 #include <quorate/entropy.hpp>
 #include <quorate/failure.hpp>
@@ -112,9 +113,19 @@ private:
         report_.add({has_types
                          ? "checked: this program has the recorded types"
                          : "not checked: the types, because the directory has no command_types"});
+        if (has_untyped_snapshot())
+            report_.add(
+                {"not checked: the fields of the state, because its snapshot does not record them; "
+                 "run `quoratectl upgrade` before you change any"});
         if (machine_.traits().is_durable)
             report_.add({"not checked: the state machine's own database; an empty one was used"});
         return {};
+    }
+    bool has_untyped_snapshot() const {
+        auto const& traits = machine_.traits();
+        auto const at = shelf_.restored().newest.at.index;
+        return traits.state && at &&
+               !driver::records_state_types(traits, rehearsals::era_after(log_, at).level);
     }
     failure load_newest_snapshot() {
         // No node has this store, so none accepts what a durable machine commits here.
