@@ -219,26 +219,15 @@ struct roster {
     result apply(command const& c) { return addresses += std::get<0>(c).address; }
     std::string addresses;
 };
-/// As in release 7400c5e0.
-struct first_member {
-    quorate::node_id id;
-    std::string address;
-    u8 priority;
-};
-struct wanted_member {
-    quorate::node_id id;
-    std::string address;
-    quorate::incarnation store;
-    u8 priority;
-};
 
-template <class Old, class Now, class Former>
-void check_migration(char const* advice) {
+/// A `roster` of release 7400c5e0 wrote the directory `name`, with one command for address "a:1".
+template <class Now, class Former>
+void check_migration(std::string const& name) {
     wal_test::temporary_directory const folder;
-    Old old{};
-    old.address = "a:1";
-    program<roster<Old>>{folder.path()}.write(old);
+    std::filesystem::copy(QUORATE_TEST_DIR "/data/released/7400c5e0/" + name, folder.path());
+    auto const advice = "by quorate::former_" + name;
     BOOST_TEST(program<roster<Now>>{folder.path()}.reports(advice));
+    BOOST_TEST(!program<roster<Former>>{folder.path()}.error);
     std::filesystem::remove(folder.path() + "/command_types");  // that release may have none
     BOOST_TEST(program<roster<Now>>{folder.path()}.reports(advice));
     Former const more{.id = {2}, .address = " b:2"};
@@ -254,10 +243,8 @@ BOOST_AUTO_TEST_CASE(results_in_sessions) { check_edits(place::result, &edit::re
 BOOST_AUTO_TEST_CASE(states_in_a_snapshot) { check_edits(place::state, &edit::state); }
 
 BOOST_AUTO_TEST_CASE(members_of_release_7400c5e0_open_after_the_migration_that_the_refusal_names) {
-    check_migration<first_member, quorate::first_member, quorate::former_first_member>(
-        "by quorate::former_first_member");
-    check_migration<wanted_member, quorate::wanted_member, quorate::former_wanted_member>(
-        "by quorate::former_wanted_member");
+    check_migration<quorate::first_member, quorate::former_first_member>("first_member");
+    check_migration<quorate::wanted_member, quorate::former_wanted_member>("wanted_member");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
