@@ -89,7 +89,8 @@ PARTS = {
                             "log_store.hpp log_stores/files.hpp observer.hpp snapshot_store.hpp "
                             "state_machine.hpp transport.hpp with_time.hpp timing/ "
                             "machines/adapted.hpp machines/check_types.hpp machines/markers.hpp "
-                            "machines/result_types.hpp machines/signatures.hpp "
+                            "machines/result_types.hpp machines/shared_state.hpp "
+                            "machines/signatures.hpp "
                             "machines/tagged_result.hpp machines/user_fields.hpp", COMMON)},
         allows={Ban.VIRTUAL: "error_category.hpp", Ban.ENTROPY: "entropy.hpp",
                 Ban.MACROS: "optional_members.hpp version.hpp"},

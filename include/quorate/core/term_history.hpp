@@ -10,6 +10,9 @@
 #include <quorate/types.hpp>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Which terms the entries in a snapshot had. A follower compares that with what it has committed,
 /// before the snapshot replaces its log (rule: committed-entries-stay). Pure.
 namespace quorate::inline v1::core {
@@ -55,5 +58,7 @@ inline bool contradicts(term_history const& history, log_id entry) {
 }
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

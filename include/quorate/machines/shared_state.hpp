@@ -11,8 +11,8 @@
 
 namespace quorate::inline v1::machines {
 
-/// A type that certainly holds no pointer: std::bit_cast to one that does is no constant expression.
-/// A large type is not examined, to bound the compiler's work.
+/// A type that certainly holds no pointer: std::bit_cast to one that does is no constant
+/// expression. A large type is not examined, to bound the compiler's work.
 template <class T>
 concept pointer_free = std::is_trivially_copyable_v<T> && sizeof(T) <= 4096 && requires {
     typename std::bool_constant<(

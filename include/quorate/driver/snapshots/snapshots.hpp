@@ -478,6 +478,7 @@ private:
     }
     /// Without a new snapshot after the upgrade, a quiet cluster might never record its types.
     void replace_untyped_snapshot() {
+        if (!machine_.traits().state || machine_.is_busy()) return;
         if (!records_state_types(machine_.traits(), machine_.past().era.level))
             has_untyped_snapshot_ = schedule_.newest().at.index || is_saving();
         else if (std::exchange(has_untyped_snapshot_, false)) schedule_.ask();

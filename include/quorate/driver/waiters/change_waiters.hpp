@@ -32,8 +32,8 @@
 
 namespace quorate::inline v1::driver {
 
-/// What a program of the level `known` lacks for `wanted`. Scripts read the text of a level, so that
-/// does not name `with_state_types`.
+/// What a program of the level `known` lacks for `wanted`. Scripts read the text of a level, so
+/// that does not name `with_state_types`.
 [[gnu::cold]] inline std::string level_shortfall(std::uint32_t known, std::uint32_t wanted) {
     if (levels::covers(known | levels::with_state_types, wanted))
         return "does not record the types of its state";
