@@ -56,6 +56,7 @@ run_budgets() { # 10: the compile budgets of all headers and of a service's firs
 
 run_install_quick() { # 5: most methods with a small program, and their error messages
     check side_by_side test/install/run -- test/install/run "One header"
+    check test/install/projects.py
 }
 run_install_bare() { # 30: every method on a bare Debian; needs root
     check packages_install ways && check test/install/run --bare

@@ -1,0 +1,120 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""quorate fits into the builds of existing projects. No engine is compiled, so this takes
+seconds. vcpkg comes from conda-forge; without micromamba, its check is skipped."""
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+
+ROOT = Path(__file__).resolve().parents[2]
+PORTS = ROOT / "packaging/vcpkg"
+SUBPROJECT = f'add_subdirectory("{ROOT}" quorate)\n'
+INSTALLED = "find_package(quorate REQUIRED)\n"
+
+
+def run(*command: object) -> str:
+    done = subprocess.run([str(word) for word in command], stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True, timeout=900, check=False)
+    if done.returncode != 0:
+        sys.exit(f"{done.stdout[-4000:]}\nprojects: failed: {command}")
+    return done.stdout
+
+
+def configure(prefix: Path, lists: str) -> Path:
+    """Returns the build directory of a new project."""
+    folder = Path(tempfile.mkdtemp(dir=prefix.parent))
+    shutil.copy(ROOT / "test/install/found.cpp", folder / "main.cpp")
+    (folder / "CMakeLists.txt").write_text(
+        "cmake_minimum_required(VERSION 3.25)\nproject(app CXX)\n" + lists)
+    run("cmake", "-S", folder, "-B", folder / "build", "-GNinja", f"-DCMAKE_PREFIX_PATH={prefix}")
+    return folder / "build"
+
+
+def check_export(prefix: Path, add_quorate: str) -> None:
+    """A static library that uses the engine is installed, and its user's build links an engine."""
+    build = configure(prefix, add_quorate + """
+        add_library(storage STATIC main.cpp)
+        set_target_properties(storage PROPERTIES OPTIMIZE_DEPENDENCIES ON)
+        target_link_libraries(storage PRIVATE quorate::compiled)
+        install(TARGETS storage EXPORT app)
+        install(EXPORT app DESTINATION share/app)""")
+    run("ninja", "-C", build, "storage")
+    run("cmake", "--install", build, "--prefix", prefix)
+    user = configure(prefix, INSTALLED + f"""
+        include("{prefix}/share/app/app.cmake")
+        add_executable(main main.cpp)
+        target_link_libraries(main PRIVATE storage)""")
+    link = run("ninja", "-C", user, "-t", "commands", "-s", "main")
+    assert re.search(r"libstorage\.a.*libquorate_compiled\.a", link), link
+
+
+def check_modular_boost(prefix: Path, add_quorate: str) -> None:
+    """Each Boost library that a header includes comes from the parent, and none is linked."""
+    names = {name for header in (ROOT / "include").rglob("*.hpp")
+             for name in re.findall(r"#include <boost/(\w+)", header.read_text())} - {"version"}
+    assert "asio" in names
+    build = configure(prefix, f"""
+        add_library(Boost::headers INTERFACE IMPORTED)
+        foreach(name {" ".join(names)})
+            file(MAKE_DIRECTORY libs/${{name}}/include)
+            add_library(boost_${{name}} STATIC main.cpp)
+            add_library(Boost::${{name}} ALIAS boost_${{name}})
+            target_include_directories(boost_${{name}} INTERFACE libs/${{name}}/include)
+        endforeach()
+        {add_quorate}
+        add_executable(main main.cpp)
+        target_link_libraries(main PRIVATE quorate::compiled)""")
+    *compiles, link = run("ninja", "-C", build, "-t", "commands", "main").splitlines()
+    [engine] = (line for line in compiles if line.endswith("quorate-src.cpp"))
+    assert all(f"/libs/{name}/include" in engine for name in names), engine
+    assert "libboost_" not in link, link
+
+
+def check_vcpkg(folder: Path) -> None:
+    """The port passes vcpkg's own checks. Empty ports stand in for Boost, which the system has."""
+    tools = ROOT / "build/vcpkg"
+    if not (tools / "bin/vcpkg").exists():
+        if not shutil.which("micromamba"):
+            print("skipped: vcpkg, because there is no micromamba to install it")
+            return
+        run("micromamba", "create", "--yes", "--quiet", "--prefix", tools, "--override-channels",
+            "-c", "conda-forge", "vcpkg", "pkg-config")
+    for name in set(re.findall(r"boost-[\w-]+", (PORTS / "quorate/vcpkg.json").read_text())):
+        port = folder / "ports" / name
+        port.mkdir(parents=True)
+        (port / "vcpkg.json").write_text(json.dumps({"name": name, "version": "1.81.0"}))
+        (port / "portfile.cmake").write_text("set(VCPKG_POLICY_EMPTY_PACKAGE enabled)\n")
+    run("env", "VCPKG_FORCE_SYSTEM_BINARIES=1", f"PATH={os.environ['PATH']}:{tools}/bin",
+        f"HOME={folder}", tools / "bin/vcpkg", "install", "quorate[service]",
+        "--enforce-port-checks", "--disable-metrics", "--no-downloads", "--binarysource=clear",
+        f"--vcpkg-root={tools}/share/vcpkg", f"--overlay-ports={PORTS}",
+        f"--overlay-ports={folder}/ports",
+        *(f"--x-{name}-root={folder / name}" for name in ("install", "buildtrees", "packages")))
+    [prefix] = (folder / "install").glob("*-linux")
+    run("ninja", "-C", configure(prefix, INSTALLED + """
+        add_executable(main main.cpp)
+        target_link_libraries(main PRIVATE quorate::quorate)"""))
+    headers = run(tools / "bin/pkg-config", "--variable=includedir",
+                  prefix / "lib/pkgconfig/quorate.pc")
+    assert Path(headers.strip(), "quorate.hpp").exists(), headers
+
+
+def main() -> None:
+    with tempfile.TemporaryDirectory(prefix="quorate-projects-") as scratch:
+        prefix = Path(scratch, "prefix")
+        check_export(prefix, "set(QUORATE_INSTALL ON)\n" + SUBPROJECT)  # installs quorate too
+        check_export(prefix, INSTALLED)
+        for add_quorate in SUBPROJECT, INSTALLED:
+            check_modular_boost(prefix, add_quorate)
+        check_vcpkg(Path(scratch))
+    print("projects: ok")
+
+
+if __name__ == "__main__":
+    main()
