@@ -82,7 +82,7 @@ public:
     void receive(packet const& p, quorate::instant now) {
         auto const* a = std::get_if<quorate::messages::append>(&p.message.body);
         auto const seen =
-            seen_by_core(p.entries, a ? quorate::next(a->prev.index) : quorate::log_index{});
+            seen_by_core(p.entries, a ? quorate::next(a->prev.index) : quorate::log_index{1});
         input({.received = p.entries},
               [&](auto& core, auto& out) { core.receive(p.message, seen, now, out); });
     }

@@ -25,8 +25,8 @@ struct take { int count; };
 struct cancel { int count; };
 template <class T> struct current_first { T current, previous; };
 template <class T> struct previous_first { T previous, current; };
-namespace users { struct erase { int id; }; }
-namespace orders { struct erase { int id; }; }
+struct users { struct erase { int id; }; };
+struct orders { struct erase { int id; }; };
 // clang-format on
 using two = std::variant<put, take>;
 using three = std::variant<put, take, cancel>;

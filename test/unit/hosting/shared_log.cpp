@@ -287,12 +287,12 @@ BOOST_AUTO_TEST_CASE(a_commit_index_is_stored_with_any_write_when_quiet_and_at_t
     store.append(make_run(1, 1, 5, 10));
     store.save_joined({1});
     BOOST_REQUIRE(!r.sync(store));
-    auto const syncs = r.seen.syncs + r.seen.direct_writes;
+    auto const syncs = r.seen.syncs;
     store.save_commit({2});
     r.run();
     other.save_joined({1});
     BOOST_REQUIRE(!r.sync(other));
-    BOOST_TEST(r.seen.syncs + r.seen.direct_writes == syncs + 1);
+    BOOST_TEST(r.seen.syncs == syncs + 1);
     BOOST_TEST(stored() == 2U);
     for (int i = 0; i < 3; ++i) r.pass(1s);
     store.save_commit({3});
