@@ -31,8 +31,13 @@
 BOOST_AUTO_TEST_SUITE(hosting_shared_log)
 
 using namespace quorate;
-using namespace shared_log_test;
 using namespace std::chrono_literals;
+using shared_log_test::group_store;
+using shared_log_test::open_rig;
+using shared_log_test::policies;
+using shared_log_test::rig;
+using shared_log_test::shared_log;
+using shared_log_test::small_bytes;
 using states_trial::count_snapshots;
 using states_trial::receive_sample;
 using testing::crash_disk;
