@@ -108,6 +108,10 @@ class Upgrade:
         self.await_writes()
 
     def run(self) -> None:
+        self.deploy()
+        self.raise_level()
+
+    def deploy(self) -> None:
         old, new = self.old, self.new
         self.await_writes()
         self.replace_with_snapshot(1, new)
@@ -124,7 +128,7 @@ class Upgrade:
         self.replace_with_snapshot(2, old)
         self.replace(2, new)
         print("  an old server continues from a snapshot of the new ones", flush=True)
-        self.roll_back_and_finish()
+        self.roll_back_and_forward()
 
     def run_with_witness(self) -> None:
         """Server 3 is the witness. While another one is stopped, every write needs the witness."""
@@ -136,13 +140,17 @@ class Upgrade:
         self.replace_with_snapshot(2, self.new)
         print("  it returns to the old program, and lets a new server commit alone", flush=True)
         self.replace(3, self.new)
-        self.roll_back_and_finish()
+        self.roll_back_and_forward()
+        self.raise_level()
 
-    def roll_back_and_finish(self) -> None:
+    def roll_back_and_forward(self) -> None:
         for version in self.old, self.new:
             for number in IDS:
                 self.replace(number, version)
         print("  all return to the old program, and are upgraded again", flush=True)
+
+    def raise_level(self) -> None:
+        """The old program cannot return afterwards."""
         self.ctl(self.new, "upgrade")
         self.await_writes()
 
@@ -257,9 +265,10 @@ def hosts(old: pathlib.Path, new: pathlib.Path) -> None:
     with Cluster(old / "shard_server", quoratectl=old / "quoratectl") as cluster:
         cluster.bootstrap().ctl("create", f"1-{GROUPS}", "--wait", 300)
         with loaded_hosts(cluster, old, new) as upgrade:
-            upgrade.run()
+            upgrade.deploy()
             if not has_flag(old / "shard_server", "--found"):
                 adopt_catalog(upgrade)
+            upgrade.raise_level()
 
 
 @contextlib.contextmanager
