@@ -102,6 +102,7 @@ public:
     std::uint64_t changes = 0;  ///< configurations that leaders have appended
     std::set<cluster_id> catalogs;  ///< all that were ever created
     std::size_t catalogs_allowed = 1;
+    int unanswered_rebuilds = 0;  ///< attempts of the newest request
     std::set<incarnation> lost_stores;
     bool is_paused = false;
 
@@ -269,6 +270,8 @@ private:
         w.uuid = uuid;
         if (w.oracle->has_ledger) return;
         catalogs.insert(uuid);
+        // A rebuild continues after its host's crash. A forced retry then replaces its result.
+        w.oracle->may_lose_voters |= 1 < unanswered_rebuilds;
         if (catalogs_allowed < catalogs.size()) oracle().fail("O36: a second catalog is created");
     }
     void on_change(watched& w, decision_rule const& before, sim::known_configuration const& next) {

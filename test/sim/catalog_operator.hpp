@@ -181,17 +181,20 @@ public:
     /// The operator stops once a new catalog exists. The lost hosts are gone too.
     void rebuild(slot_set gone, backup const& from, bool force = false, std::size_t where = 0) {
         forget_intent(from);
+        unanswered_rebuilds = 0;
         for (auto const id : gone_hosts(gone)) fates[id.value].was_gone = true;
         auto const call = [=, this, before = catalogs.size()](std::size_t n, handler const& done) {
             if (before < catalogs.size()) return done({});
             ++catalogs_allowed;
+            ++unanswered_rebuilds;
             for (auto& [id, w] : numbers)
                 w.oracle->may_lose_voters |= w.uuid && !w.oracle->has_ledger;
             catalog(n).handle().submit({.what = cataloging::verb::rebuild,
                                         .hosts = gone_hosts(gone),
                                         .bytes = from.bytes,
                                         .force = force},
-                                       [done](cataloging::reply const& r) {
+                                       [this, done](cataloging::reply const& r) {
+                                           --unanswered_rebuilds;
                                            done(driver::as_error_code(r.error.code, r.error.text));
                                        });
         };
