@@ -100,7 +100,9 @@ class Service(Cluster):
 def expect_refusal(log: str) -> None:
     """The last line names the remedy, in the words of any release of quorate."""
     last = log.splitlines()[-1]
-    assert re.search("a newer (program|one)|restore it with the program that wrote it", last), log
+    # An earlier release of quorate may stop at the snapshots, before it sees the level.
+    assert re.search("a newer (program|one)|restore it with the program that wrote it|"
+                     "format version 2, this program knows 1", last), log
 
 
 def next_line(process: subprocess.Popen[bytes]) -> str:
