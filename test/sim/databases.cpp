@@ -341,7 +341,7 @@ BOOST_AUTO_TEST_CASE(no_crash_costs_a_replica_its_state_or_its_vote) {
 // A host is full of entries whose outcome it does not know.
 // (rule: full-members-take-smaller-snapshots)
 BOOST_AUTO_TEST_CASE(uncommitted_entries_do_not_keep_a_host_full) {
-    for (std::uint64_t const seed : {564U, 572U, 618U, 817U}) {
+    for (std::uint64_t const seed : {564U, 572U, 618U, 817U, 2237U}) {
         database_run r{seed};
         r.run();
         BOOST_TEST(r.oracle.violation() == "");

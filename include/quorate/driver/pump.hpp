@@ -215,6 +215,23 @@ public:
             return level == disk_level::full && gets_snapshot(id) ? disk_level::low : level;
         });
     }
+    /// Whether a full member asks for a snapshot, but gets none because this leader's log still
+    /// reaches it. It has applied all that it shares with this log, and no entry of this term has
+    /// replaced the rest (rule: full-members-take-smaller-snapshots).
+    bool has_stranded_member() const {
+        auto const& s = raft_->state();
+        auto const* const l = std::get_if<core::leader>(&s.office);
+        if (!l || waiters_.full().empty() || s.commit < l->blank) return false;
+        for (std::size_t at = 0; at < l->peers.size(); ++at) {
+            auto const& p = l->peers[at];
+            if (p.is_spared && s.log.base().index <= p.match && p.match <= p.applied &&
+                p.match < l->blank &&
+                waiters_.full().accepts_snapshot(s.voters.members()[at].id,
+                                                 s.snapshot.digest.bytes))
+                return true;
+        }
+        return false;
+    }
     /// See raft::note_queued_snapshots().
     template <class F>
     void note_queued_snapshots(F is_queued)

@@ -598,6 +598,7 @@ private:
         return pump_.step([&](auto& core, auto&) { return core.needs_of_members(pump_.now()); });
     }
     void settle_database() {
+        if (pump_.has_stranded_member()) database_->schedule.ask(compaction_need::soon);
         compact_to_sync(needs_of_members());
         save_for(needs_of_members());  // the compaction may have changed them
         if (failure_expiry() <= pump_.now() && !is_saving() && !is_receiving()) tell_success();
