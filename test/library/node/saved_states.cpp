@@ -139,7 +139,7 @@ struct adapter_of_globals {
     static void load(quorate::reader& /*in*/) {}
 };
 static_assert(quorate::machines::may_share_state<adapter_of_globals>);
-static_assert(!quorate::machines::may_share_state<counter>);
+static_assert(!quorate::machines::may_share_state<quorate_test::counter>);
 
 /// Starts a node with another program, while the cluster's own one is stopped.
 template <class Machine, class Cluster>
