@@ -113,7 +113,8 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// - `void use_level(std::uint32_t)`: so many alternatives of `command` may be used from now on
 ///   (membership_report::level), and `result` may be of the alternatives that came with them. It is
 ///   called between two commands, at the entry that raises the level, and again behind each start
-///   and each snapshot that is loaded, so it need not be saved.
+///   and each snapshot that is loaded, so it need not be saved. Such a repeated call must not
+///   change what `save` wrote at that level.
 /// - `static std::uint32_t snapshot_version_at(std::uint32_t level)`: the snapshot_version that
 ///   `save` writes at this level. Nodes that do not know the newest one yet can read it.
 /// - `static constexpr std::uint32_t level_at_first`: so many alternatives had the program that
@@ -205,11 +206,13 @@ struct machine_position {
 ///   later has all of it or nothing. It need not be durable when the call returns. The entries are
 ///   durable in the node's log by then, and are applied again if the state has lost them.
 /// - `machine_position position() const`: that of the state that was found. It is asked once,
-///   before all other calls.
+///   before all other calls but `fresh`.
 /// - `M fresh() const`, since two machines cannot share a place: an empty machine in another one.
 ///   It is made early and may never be used, so it should take nothing before it is. A snapshot is
 ///   loaded into it and committed, the two are exchanged by `std::swap`, and the old one is
-///   destroyed. Of several states that are found later, the one that was committed last counts.
+///   destroyed. Of several states that are found later, the one that was committed last counts,
+///   even if its index is lower. A fresh machine may also get the log from its first entry, or be
+///   asked for `fresh` itself. A machine that is destroyed drops what it has not committed.
 ///
 /// It may also keep how many bytes of commands made its state, by `void commit(machine_position
 /// const&, std::uint64_t)` and `std::uint64_t payload_bytes() const`. Otherwise its state is not

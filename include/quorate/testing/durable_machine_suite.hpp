@@ -3,6 +3,7 @@
 #ifndef QUORATE_TESTING_DURABLE_MACHINE_SUITE_HPP
 #define QUORATE_TESTING_DURABLE_MACHINE_SUITE_HPP
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <exception>
@@ -16,6 +17,7 @@
 #include <quorate/testing/time_stamps.hpp>
 #include <quorate/timing/access.hpp>
 #include <quorate/types.hpp>
+#include <span>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -30,6 +32,9 @@
 /// `place.open()` gives a machine as a program that starts has it; there is one at a time.
 /// `place.image()` copies the files as they are now, while a machine is at work on them, and gives
 /// a machine over the copy: that is what a kill at this moment leaves.
+/// The optional `place.synced_image()` does the same with only what a power failure leaves, and
+/// lets the suite check `sync_commits`. No image is taken during a call, so the suite cannot see a
+/// `commit` that uses two transactions.
 ///
 /// A machine with quorate::with_time also gets stamps, some of which fire its deadlines. Its time
 /// and its next deadline must then be those of the last commit, too.
@@ -46,33 +51,60 @@ public:
 
     void run(std::vector<command> const& commands) {
         for (auto const& c : commands) commands_.push_back(encode_value(c));
-        {
-            machine m(place_.open());
-            expect(m.position() == machine_position{},
-                   "position: a new machine must return machine_position{}");
-            commit(m);  // the first entries of a log are no commands
-            expect_image("commit: must store the position even if no command was applied");
-            apply_all(m);
-            if constexpr (syncing_machine<machine>) sync_after_discarded_load(m);
-            exchange(m);
-            apply_all(m);
-        }
-        machine const again(place_.open());
-        expect(again.position() == committed_, "position: must survive a clean shutdown");
-        expect(save(again) == state_, "open: must restore the last committed state");
+        auto const outcome = first_start();
+        second_start(outcome);
+        expect_committed(machine(place_.open()), "open: must restore the last committed state");
     }
 
 private:
     using time = timing::access<machine>;
+    using result = typename machine::result;
+    static constexpr bool counts_payload =
+        requires(machine& m) { m.commit(machine_position{}, m.payload_bytes()); };
+    static constexpr bool has_records =
+        requires(machine& m) { m.put_session_record(0U, m.session_record(0U)); };
+    /// Added to all numbers, so that a column of 32 bits is noticed.
+    static constexpr std::uint64_t large = std::uint64_t{1} << 40U;
+
+    /// Ends with uncommitted commands, as after a failure, and returns their outcome.
+    bytes first_start() {
+        machine m(place_.open());
+        machine const origin(m.fresh());  // a node makes all further machines from this one
+        expect(m.position() == machine_position{},
+               "position: a new machine must return machine_position{}");
+        commit(m);  // the first entries of a log are no commands
+        expect_image("commit: must store the position even if no command was applied");
+        initial_ = state_;
+        while_frozen(m, [&] { apply_all(m, false); });
+        abandon_load(m, origin);
+        discard_committed_load(m, origin);
+        return outcome_of_commands(m);
+    }
+    void second_start(bytes const& outcome) {
+        machine m(place_.open());
+        machine const origin(m.fresh());
+        expect_committed(
+            m, "open: a clean shutdown must keep the last commit, and drop later commands");
+        auto const snapshot = state_;
+        expect(outcome_of_commands(m) == outcome,
+               "open: a reopened machine must behave like the one that committed its state");
+        commit(m);
+        expect_image("commit: must also store the state after a restart");
+        index_ = 0;  // a node rebuilds a state that is ahead of its log
+        while_frozen(m, [&] { replace(m, machine(origin.fresh())); });
+        expect(state_ == initial_, "fresh: must have the state before the first command");
+        replace(m, load(origin, snapshot));
+        expect(state_ == snapshot, "load: must restore the state that was saved");
+        apply_all(m, true);
+    }
 
     /// Three commands a turn. After each of them a kill may come.
-    void apply_all(machine& m) {
+    void apply_all(machine& m, bool as_batches) {
         for (std::size_t i = 0; i < commands_.size(); ++i) {
             if constexpr (time::is_timed)
                 if (i % 2 == 0) apply_stamp(m, i % 4 == 2);
-            command c{};
-            decode_value(commands_[i], c);
-            static_cast<void>(machines::apply(m, std::move(c), next_place()));
+            apply(m, decode(i), as_batches);
+            put_record(m);
             if (i % 3 != 2) {
                 expect_image("apply: a crash before commit must leave the old state");
                 continue;
@@ -88,23 +120,71 @@ private:
                 expect_image("commit: must store a turn that has only a stamp");
             }
     }
+    command decode(std::size_t i) const {
+        command c{};
+        decode_value(commands_[i], c);
+        return c;
+    }
+    void apply(machine& m, command c, [[maybe_unused]] bool as_batch) {
+        if constexpr (batching_machine<machine>) {
+            if constexpr (time::is_timed) as_batch = as_batch && !time::read_stamp(encode_value(c));
+            if constexpr (std::is_void_v<result>) {
+                if (as_batch) return m.apply(std::span{&c, 1});
+            } else if (as_batch) {
+                result ignored{};
+                return m.apply(std::span{&c, 1}, std::span{&ignored, 1});
+            }
+        }
+        static_cast<void>(machines::apply(m, std::move(c), next_place()));
+    }
+    /// Applies all commands, and returns their results and the state.
+    bytes outcome_of_commands(machine& m) {
+        auto const first = applied_;
+        writer out;
+        for (std::size_t i = 0; i < commands_.size(); ++i)
+            if constexpr (std::is_void_v<result>) apply(m, decode(i), false);
+            else
+                encode_value(out, static_cast<result>(machines::apply(m, decode(i), next_place())));
+        applied_ = first;
+        out.bytes(save(m));
+        return {out.view().begin(), out.view().end()};
+    }
     void apply_stamp(machine& m, bool fires) {
         static_cast<void>(machines::apply(m, testing::sample_stamp(m, fires), next_place()));
         expect_image("use_time, on_deadline: a crash before commit must leave the old state");
     }
     entry_place next_place() { return {{1, 1}, {{1}, {++applied_}}}; }
-    /// A state that is loaded takes the place of the one at work.
-    void exchange(machine& m) {
-        bytes const old = save(m);
-        std::optional<machine> other{m.fresh()};
-        expect(other->position() == machine_position{},
+    template <class Action>
+    void while_frozen([[maybe_unused]] machine const& m, Action action) {
+        if constexpr (freezable_machine<machine>) {
+            auto const state = state_;
+            auto const frozen = m.freeze();
+            action();
+            expect(save(frozen) == state,
+                   "freeze: the frozen value must keep its state while the machine commits or is "
+                   "replaced");
+        } else action();
+    }
+
+    machine load(machine const& origin, bytes const& snapshot) {
+        machine loaded(origin.fresh());
+        expect(loaded.position() == machine_position{},
                "fresh: position() of the new machine must return machine_position{}");
-        reader in{old};
-        other->load(in);
+        reader in{snapshot};
+        loaded.load(in);
         expect(in.done(), "load: must read all that save wrote");
+        return loaded;
+    }
+    void replace(machine& m, machine next) {
+        std::optional<machine> other{std::move(next)};
+        expect(save(m) == state_, "fresh, load: must not change the running machine");
         expect_image("load: a crash before commit must leave the old state");
+        if constexpr (has_records)
+            expect(other->session_record(0U).empty(), "fresh, load: must have no session records");
         commit(*other);
-        expect_image("commit: a loaded state must survive a crash once it is committed");
+        expect_image(
+            "commit: a loaded state must survive a crash once it is committed, even at a lower "
+            "index");
         std::swap(m, *other);
         expect_image(
             "swap: replacing the state machine with a loaded one must not change the data on disk");
@@ -112,32 +192,67 @@ private:
         expect_image("destroy: destroying the old machine must not affect the new machine's data");
         expect(save(m) == state_, "swap: the machine must have the loaded state afterwards");
     }
-
-    /// A node may commit a snapshot that it then does not use.
-    void sync_after_discarded_load(machine& m) {
+    /// A load can end without a commit, by a crash or because the snapshot is damaged.
+    void abandon_load(machine const& m, machine const& origin) {
+        constexpr auto rule = "fresh: must not contain data of a load that was never committed";
         {
-            machine other(m.fresh());
-            reader in{state_};
-            other.load(in);
-            other.commit({{1, 2}, {{3}, {++index_}}});
+            [[maybe_unused]] auto const abandoned = load(origin, state_);
+            expect(save(load(machine(place_.image()), initial_)) == initial_, rule);
         }
-        static_cast<void>(m.sync_commits());
+        expect(save(load(origin, initial_)) == initial_, rule);
+        expect(save(m) == state_, "fresh, load: must not change the running machine");
+        expect_image("load: a machine that is destroyed before commit must leave the old state");
+    }
+    /// A node may commit a snapshot that it then does not use.
+    void discard_committed_load(machine& m, machine const& origin) {
+        load(origin, initial_).commit(next_position());
+        commit(m);
         expect_image(
-            "sync_commits: this machine's state must count again, even if a loaded one was "
-            "committed later");
+            "commit: this machine's state must count again, even if a loaded one was committed in "
+            "between");
+        if constexpr (syncing_machine<machine>) {
+            load(origin, initial_).commit(next_position());
+            static_cast<void>(m.sync_commits());
+            expect_image(
+                "sync_commits: this machine's state must count again, even if a loaded one was "
+                "committed later");
+            if constexpr (requires { place_.synced_image(); })
+                expect_committed(machine(place_.synced_image()),
+                                 "sync_commits: the last commit must survive a power failure");
+        }
     }
 
+    machine_position next_position() {
+        ++index_;
+        return {{~large, ~large - 1}, {{large + index_ / 2}, {large + index_}}};
+    }
+    /// Overwrites a session record with a new value, and returns that value.
+    bytes put_record([[maybe_unused]] machine& m) {
+        auto value = encode_value(++records_written_);
+        if constexpr (has_records) m.put_session_record(0U, value);
+        return value;
+    }
     void commit(machine& m) {
-        committed_ = {{1, 2}, {{3}, {++index_}}};
+        committed_ = next_position();
+        record_ = put_record(m);
         state_ = save(m);
         if constexpr (time::is_timed) time_ = time::status(m);
-        m.commit(committed_);
+        if constexpr (requires { m.commit(committed_, large); })
+            m.commit(committed_, ++payload_bytes_);
+        else m.commit(committed_);
         expect(save(m) == state_, "commit: must not change the state");
     }
-    void expect_image(char const* what) {
-        machine const left(place_.image());
+    void expect_image(char const* what) { expect_committed(machine(place_.image()), what); }
+    void expect_committed(machine const& left, char const* what) {
         expect(left.position() == committed_, what);
-        expect(committed_ == machine_position{} || save(left) == state_, what);
+        expect(save(left) == state_, what);
+        if constexpr (counts_payload)
+            expect(left.payload_bytes() == payload_bytes_,
+                   "payload_bytes: must return the number that the last commit got");
+        if constexpr (has_records)
+            expect(
+                std::ranges::equal(left.session_record(0U), record_),
+                "session_record: must return the last value that was put before the last commit");
         if constexpr (time::is_timed) {
             auto const found = time::status(left);
             expect(found.now == time_.now,
@@ -146,7 +261,8 @@ private:
                    "open: must restore the deadlines, so that next_deadline() is as at the commit");
         }
     }
-    static bytes save(machine const& m) {
+    template <class Saved>
+    static bytes save(Saved const& m) {
         writer out;
         m.save(out);
         return {out.view().begin(), out.view().end()};
@@ -156,8 +272,12 @@ private:
     std::vector<bytes> commands_;
     std::uint64_t index_ = 0;
     std::uint64_t applied_ = 0;
+    std::uint64_t records_written_ = 0;
+    std::uint64_t payload_bytes_ = large;
     machine_position committed_;
+    bytes initial_;
     bytes state_;
+    bytes record_;
     timing::machine_time time_;  ///< at the last commit
 };
 

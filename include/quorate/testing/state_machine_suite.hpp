@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <boost/container/vector.hpp>
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <exception>
@@ -20,6 +21,7 @@
 #include <string>
 #include <type_traits>
 #include <utility>
+#include <variant>
 #include <vector>
 
 // Hides macros of other libraries from this header.
@@ -115,6 +117,37 @@ public:
             load_and_go_on(used, at, "load: must replace the whole previous state");
         }
     }
+    /// A node loads a snapshot beside the running machine, and then swaps the two.
+    void replacement() {
+        auto live = make_();
+        auto const origin = renew(live);
+        for (std::size_t i = 0; i < commands_.size(); ++i) static_cast<void>(apply(live, i));
+        for (auto const at : {std::size_t{0}, commands_.size() / 2}) {
+            {
+                auto loaded = renew(origin);
+                static_cast<void>(load(loaded, saved_[at]));
+                expect(save(live) == saved_.back(),
+                       "fresh: loading into a fresh machine must not change the running one");
+                std::swap(live, loaded);
+            }
+            expect(save(live) == saved_[at], "swap: move assignment must replace the whole state");
+            expect_frozen_state(live, at);
+            expect_rest(live, at, "fresh, swap: must keep the settings of the machine");
+            expect_frozen_state(live, commands_.size());
+        }
+    }
+    /// A node runs at an older level until the cluster is upgraded, and loads what it saved there.
+    void older_levels() {
+        if constexpr (machines::is_variant<command> && !wrapping_machine<machine> &&
+                      (
+                          requires(declared& m) { m.use_level(1U); } ||
+                          requires { declared::snapshot_version_at(1U); }))
+            for (std::uint32_t level = 1; level <= std::variant_size_v<command>; ++level)
+                if (machines::declared_first_level<machine>() <= level ||
+                    machines::version_at<machine>(level) !=
+                        machines::version_at<machine>(level + 1))
+                    reload_at(level);
+    }
     /// A large state is saved and loaded in pieces, of which there is one at a time. Here they are
     /// so small that values lie across them, and each is overwritten when the next one comes.
     void pieces() {
@@ -145,9 +178,7 @@ public:
             auto m = std::optional<machine>{make_()};
             auto const half = commands_.size() / 2;
             for (std::size_t i = 0; i < half; ++i) static_cast<void>(apply(*m, i));
-            // The node freezes a state between two turns.
-            if constexpr (durable_machine<machine>) m->commit({{1, 1}, {{1}, {half}}});
-            auto const still = m->freeze();
+            auto const still = freeze(*m, half);
             static_cast<void>(apply(*m, half));
             busy_taker taker{*this, &*m, half + 1, {}};
             writer out{{&taker, &busy_taker::take}, piece_bytes};
@@ -192,6 +223,7 @@ public:
 
 private:
     using time = timing::access<machine>;
+    using declared = machines::declared_machine<machine>;
     static constexpr std::size_t piece_bytes = 7;
     /// Applies a command each time when it gets a piece.
     struct busy_taker {
@@ -267,11 +299,63 @@ private:
             return expect(false, "load: must read all that save wrote, and no more");
         expect(save(m) == saved_[at], what);
         if constexpr (time::is_timed) expect_time(m, at);
-        for (auto i = at; i < commands_.size(); ++i)
-            expect(apply(m, i) == results_[i],
-                   "load: a loaded machine must behave like one that applied every command");
-        expect(save(m) == saved_.back(),
-               "load: a loaded machine must behave like one that applied every command");
+        expect_rest(m, at,
+                    "load: a loaded machine must behave like one that applied every command");
+    }
+    void expect_rest(machine& m, std::size_t at, char const* what) {
+        for (auto i = at; i < commands_.size(); ++i) expect(apply(m, i) == results_[i], what);
+        expect(save(m) == saved_.back(), what);
+    }
+    machine renew([[maybe_unused]] machine const& initial) {
+        if constexpr (requires(declared const& m) {
+                          { m.fresh() } -> std::same_as<declared>;
+                      })
+            return initial.fresh();
+        else return make_();
+    }
+    /// A node freezes a state only between two turns.
+    static auto freeze(machine& m, [[maybe_unused]] std::size_t applied) {
+        if constexpr (durable_machine<machine>) m.commit({{1, 1}, {{1}, {applied + 1}}});
+        return m.freeze();
+    }
+    void expect_frozen_state([[maybe_unused]] machine& m, [[maybe_unused]] std::size_t applied) {
+        if constexpr (freezable_machine<machine>) {
+            auto const state = save(m);
+            expect(save(freeze(m, applied)) == state,
+                   "freeze: each frozen value must save the same bytes as the machine");
+        }
+    }
+    static void use_level([[maybe_unused]] machine& m, [[maybe_unused]] std::uint32_t level) {
+        if constexpr (requires { m.use_level(level); }) m.use_level(level);
+    }
+    bool load_version(machine& m, bytes const& from, std::uint32_t version) {
+        if (version == machines::version_of<machine>()) return load(m, from);
+        reader in{from};
+        if constexpr (requires { m.load(in, version); }) m.load(in, version);
+        return in.done();
+    }
+    void reload_at(std::uint32_t level) {
+        auto const version = machines::version_at<declared>(level);
+        constexpr auto newest = machines::version_of<declared>();
+        expect(version == newest ||
+                   (version < newest && requires(declared& d, reader& in) { d.load(in, version); }),
+               "snapshot_version_at: must not exceed snapshot_version, and an older version needs "
+               "load(reader&, std::uint32_t)");
+        auto m = make_();
+        use_level(m, level);
+        for (std::size_t i = 0; i < commands_.size(); ++i)
+            if (auto const c = decode_value<command>(commands_[i]); c && c->index() < level)
+                static_cast<void>(apply(m, i));
+        auto const state = save(m);
+        expect_frozen_state(m, commands_.size());
+        auto loaded = make_();
+        if (!load_version(loaded, state, machines::version_at<machine>(level)))
+            return expect(false,
+                          "snapshot_version_at: load must read what save writes at each level, "
+                          "given the version of that level");
+        use_level(loaded, level);
+        expect(save(loaded) == state,
+               "use_level: after load, it must leave the state that was saved at this level");
     }
     void hurt(bytes const& bad) {
         auto m = make_();
@@ -356,6 +440,8 @@ std::vector<std::string> state_machine_suite(Make make, std::vector<Command> con
     probe.straight();
     probe.beside();
     probe.snapshots();
+    probe.replacement();
+    probe.older_levels();
     probe.pieces();
     probe.frozen();
     probe.together();

@@ -6,6 +6,8 @@
 #include <cstdint>
 #include <kv/store.hpp>
 #include <map>
+#include <memory>
+#include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/sim/registers.hpp>
 #include <quorate/testing/state_machine_suite.hpp>
@@ -14,7 +16,9 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <variant>
 #include <vector>
+#include "findings.hpp"
 
 BOOST_AUTO_TEST_SUITE(testing_state_machine_suite)
 
@@ -210,6 +214,106 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
                      "apply of several commands: must leave the same state as single calls"));
     BOOST_TEST(finds(wrong::batch_drops_results,
                      "apply of several commands: must return the same results as single calls"));
+}
+
+namespace {
+
+enum class defect : std::uint8_t {
+    none,
+    fresh_shares_state,
+    fresh_loses_settings,
+    assignment_skips_field,
+    freezes_once,
+    freeze_ignores_level,
+    save_ignores_level,
+    load_ignores_version,
+    migrates_at_each_call,
+    version_too_high,
+};
+
+/// Has a setting, and a second release that added `notes_`.
+class upgraded_sum {
+public:
+    using command = std::variant<std::uint32_t, std::string>;
+    static constexpr std::uint32_t snapshot_version = 2;
+    static std::uint32_t snapshot_version_at(std::uint32_t level) { return level + excess; }
+    static inline std::uint32_t excess = 0;
+
+    upgraded_sum(defect what, std::uint32_t factor) : what_{what}, factor_{factor} {}
+    upgraded_sum(upgraded_sum&&) = default;
+    upgraded_sum& operator=(upgraded_sum&& other) noexcept {
+        factor_ = other.factor_;
+        level_ = other.level_;
+        sum_ = other.sum_;
+        if (what_ != defect::assignment_skips_field) notes_ = other.notes_;
+        return *this;
+    }
+    upgraded_sum fresh() const {
+        upgraded_sum m{what_, what_ == defect::fresh_loses_settings ? 1 : factor_};
+        if (what_ == defect::fresh_shares_state) m.sum_ = sum_;
+        return m;
+    }
+    void use_level(std::uint32_t level) {
+        level_ = level;
+        if (what_ == defect::migrates_at_each_call && level == 2) *sum_ *= 100;
+    }
+    void apply(std::uint32_t n) { *sum_ += n * factor_; }
+    void apply(std::string const&) { ++notes_; }
+
+    struct frozen {
+        std::uint32_t sum;
+        std::uint32_t notes;
+        bool has_notes;
+        void save(writer& out) const {
+            out(sum);
+            if (has_notes) out(notes);
+        }
+    };
+    frozen freeze() const {
+        if (!last_ || what_ != defect::freezes_once)
+            last_ = {*sum_, notes_, level_ == 2 || what_ == defect::freeze_ignores_level};
+        return *last_;
+    }
+    void save(writer& out) const {
+        frozen{*sum_, notes_, level_ == 2 || what_ == defect::save_ignores_level}.save(out);
+    }
+    void load(reader& in, std::uint32_t version = 2) {
+        in(*sum_);
+        if (version == 2 || what_ == defect::load_ignores_version) in(notes_);
+    }
+
+private:
+    defect what_;
+    std::uint32_t factor_;
+    std::uint32_t level_ = 2;
+    std::shared_ptr<std::uint32_t> sum_ = std::make_shared<std::uint32_t>();
+    std::uint32_t notes_ = 0;
+    mutable std::optional<frozen> last_;
+};
+
+std::vector<std::string> findings_of(defect what) {
+    upgraded_sum::excess = what == defect::version_too_high ? 1 : 0;
+    return state_machine_suite(
+        [what] {
+            return upgraded_sum{what, 3};
+        },
+        {1U, "a", 2U, "b"}, {.draws = 5});
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(defects_of_replacement_and_levels_are_found) {
+    using quorate_test::expect_finding;
+    for (auto const& finding : findings_of(defect::none)) BOOST_ERROR(finding);
+    expect_finding(findings_of(defect::fresh_shares_state), "must not change the running one");
+    expect_finding(findings_of(defect::fresh_loses_settings), "must keep the settings");
+    expect_finding(findings_of(defect::assignment_skips_field), "move assignment");
+    expect_finding(findings_of(defect::freezes_once), "each frozen value");
+    expect_finding(findings_of(defect::freeze_ignores_level), "each frozen value");
+    expect_finding(findings_of(defect::save_ignores_level), "snapshot_version_at:");
+    expect_finding(findings_of(defect::load_ignores_version), "snapshot_version_at:");
+    expect_finding(findings_of(defect::migrates_at_each_call), "use_level:");
+    expect_finding(findings_of(defect::version_too_high), "must not exceed");
 }
 
 namespace {
