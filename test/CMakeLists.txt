@@ -52,8 +52,8 @@ endif()
 # The largest suites come first, so that no large unit is left alone on one CPU at the end. TSan
 # gets the code that has threads.
 quorate_stage(quick)
-set(threaded_node admin_server autopilot_threads instantiation late_signal real server threaded
-    tokens)
+set(threaded_node admin_server autopilot_threads deferred_apply instantiation late_signal real
+    server threaded tokens)
 list(TRANSFORM threaded_node REPLACE .+ "library/node/\\0.cpp")
 quorate_suite(node_tests 1200 library/node EXCEPT ${elsewhere} LINK quorate::service
     TSAN ${threaded_node})

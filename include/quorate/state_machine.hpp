@@ -13,6 +13,7 @@
 #include <quorate/machines/markers.hpp>
 #include <quorate/machines/result_types.hpp>
 #include <quorate/optional_members.hpp>
+#include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <type_traits>
@@ -50,7 +51,21 @@ concept returns_result_with = requires(M& m, typename M::command c, More const&.
 };
 template <class M>
 concept returns_result = returns_result_with<M, entry_place> || returns_result_with<M> ||
-                         returns_result_with<M, context>;
+                         returns_result_with<M, context> || takes_completion<M>;
+
+template <class M>
+concept loads_in_place = requires { requires M::loads_in_place; };
+template <class M>
+concept saves_files = loads_in_place<M> && requires { &M::save_files; };
+
+template <class M>
+concept has_state_digest = requires(M const& m) {
+    { m.state_digest() } -> std::same_as<std::uint64_t>;
+};
+/// Whether equal states of `M` are saved as equal bytes.
+template <class M>
+concept saves_canonically =
+    !saves_files<M> && !has_state_digest<M> && !requires { requires !M::compares_states; };
 
 template <class M>
 concept declares_save_or_load =
@@ -60,7 +75,7 @@ concept declares_save_or_load =
 inline constexpr std::uint64_t trial_load_bytes_default = 64U << 20U;
 /// The state of such a machine is its fields, in order.
 template <class M>
-concept saves_fields = std::is_aggregate_v<M> && !declares_save_or_load<M>;
+concept saves_fields = std::is_aggregate_v<M> && !declares_save_or_load<M> && !loads_in_place<M>;
 
 }  // namespace quorate::inline v1::machines
 
@@ -126,7 +141,8 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// 1. the factory that the node was constructed with (not for a durable machine);
 /// 2. `M fresh() const`;
 /// 3. a copy of the initial machine, if its type is trivially copyable. Pointers are copied too, so
-///    `load` must not change what they point to: the old machine may still be running;
+///    `load` must not change what they point to: the old machine may still be running. A node
+///    warns about such a machine, unless it declares `loads_in_place` (in_place_machine);
 /// 4. the default constructor. This loses the settings of a machine that was passed to the node, so
 ///    such a node reports events::machine_warning when it starts.
 ///
@@ -137,6 +153,10 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// state by what was saved. On damaged bytes it must end with a failed reader, not throw, and leave
 /// a machine into which a whole snapshot can be loaded. The writer and the reader hold a piece of a
 /// large state at a time, so `load` must copy what `bytes` and `text` give before it reads on.
+///
+/// Nodes compare their snapshots (doc/repair.md). A machine whose equal states may give different
+/// bytes has `std::uint64_t state_digest() const`, which is called before each save and compared
+/// instead, or `static constexpr bool compares_states = false`.
 ///
 /// `static constexpr std::uint32_t snapshot_version` names the form of the bytes that `save`
 /// writes; 0 if there is none. Raise it when they change. A snapshot of another version is refused,
@@ -191,6 +211,32 @@ concept batching_machine =
     } || (std::is_void_v<typename M::result> &&
           requires { static_cast<void (M::*)(std::span<typename M::command>)>(&M::apply); });
 
+/// A machine whose `apply` finishes later, on the program's own loop or workers. It has a member
+/// type `result`, and only `void apply(std::span<command>, std::span<result>, turn_done)`, without
+/// the second span if the result is void. It gets batches as a `batching_machine` does. The node
+/// calls nothing else of the machine until the `turn_done` is called.
+///
+/// A node that stops waits for that call for one election timeout. After that, the machine lives
+/// until the call, which may destroy it; so it must not own the thread that calls. Not on hosts.
+template <class M>
+concept deferring_machine = machines::takes_completion<M>;
+
+/// A machine that wraps the program's own store (doc/existing_programs.md). It declares `static
+/// constexpr bool loads_in_place = true`. A node never makes a second one, and `load` replaces the
+/// state of the only one while no `apply`, query or save runs. If it fails, the node stops. The
+/// node makes all calls on `node_options::machine`, or else on its own executor, except
+/// `sync_commits` and the `save` of a frozen state. Not on hosts.
+///
+/// - Unless it is a `durable_machine`, every start loads a snapshot.
+/// - If it is one, it needs `sync_commits` instead of `fresh`. The node commits an empty position
+///   before `load`, so that a start after a crash loads again. `save` must leave the position out.
+/// - Its cluster always begins with the data of the node that bootstraps. A joiner with data needs
+///   `node_options::replace_data`. Optional `bool has_data() const` says whether there is any; by
+///   default there is if `save` writes a byte other than 0.
+/// - Its snapshots may be folders of files (snapshot_files.hpp).
+template <class M>
+concept in_place_machine = machines::loads_in_place<M>;
+
 /// Of what a machine has the state: of the log of this store, up to this entry. By default: none.
 struct machine_position {
     incarnation store;
@@ -224,12 +270,15 @@ template <class M>
 concept durable_machine = requires(M& m, M const& c, machine_position const& p) {
     { m.commit(p) } -> std::same_as<void>;
     { c.position() } -> std::same_as<machine_position>;
-    { c.fresh() } -> std::same_as<M>;
+    requires in_place_machine<M> || requires {
+        { c.fresh() } -> std::same_as<M>;
+    };
 };
 
 /// A durable machine whose database takes the place of regular snapshots on a host
 /// (doc/large_groups.md). The host compacts the group's log up to what the database has synced, and
-/// saves the state only while a member or a backup needs it. A single node ignores the function.
+/// saves the state only while a member or a backup needs it. A single node does so with
+/// `node_options::snapshots_on_demand`.
 ///
 /// `std::uint64_t sync_commits() const` makes all earlier commits of this machine durable, and
 /// returns about the number of bytes that `save` would write. A later start must find this state or
@@ -286,10 +335,31 @@ consteval bool check_apply() {
     }
 }
 
+/// Warns of the members for a program's own store that a node would ignore.
+template <class M>
+constexpr void warn_of_ignored_store() {
+    if constexpr (!requires { typename std::bool_constant<M::loads_in_place>; })
+        QUORATE_WARN_IF_DECLARED(M, loads_in_place,
+                                 "state_machine: loads_in_place is ignored; it must be public "
+                                 "static constexpr bool");
+    if constexpr (in_place_machine<M> && !has_state_digest<M>)
+        QUORATE_WARN_IF_PUBLIC(M, state_digest,
+                               "state_machine: state_digest is ignored; it must be public "
+                               "std::uint64_t state_digest() const");
+    if constexpr (!in_place_machine<M> && !snapshottable_machine<M>)
+        QUORATE_WARN_IF_PUBLIC(M, save_files,
+                               "state_machine: save_files is ignored without static constexpr "
+                               "bool loads_in_place = true");
+}
+
 /// Checks what a machine saves.
 template <class M, class Command = typename M::command>
 consteval bool check_state() {
-    static_assert(snapshottable_machine<M> || saves_fields<M>,
+    static_assert(!in_place_machine<M> || !durable_machine<M> || syncing_machine<M>,
+                  "state_machine: a durable machine that loads in place needs std::uint64_t "
+                  "sync_commits() const");
+    warn_of_ignored_store<M>();
+    static_assert(snapshottable_machine<M> || saves_fields<M> || saves_files<M>,
                   "state_machine: needs void save(writer&) const and void load(reader&); only an "
                   "aggregate may omit both");
     if constexpr (has_markers<Command> && !embeds_machine<M> && requires { M::snapshot_version; })
@@ -526,6 +596,23 @@ constexpr std::uint32_t version_bits_of(std::uint32_t level = level_bits_of<M>()
     if constexpr (requires { M::second_level_bit; })
         if ((level & M::second_level_bit) != 0) return M::version_bit | M::second_version_bit;
     return M::version_bit;
+}
+
+/// The plain form of a `deferring_machine`. `begin_apply(commands, place, signal)` starts up to
+/// `batch_max` commands. If the signal reports success, `take_result(i)` follows for each in order.
+template <class M>
+concept applies_in_two_steps =
+    requires(M& m, std::span<typename M::command> commands, apply_signal::pointer const& signal) {
+        m.begin_apply(commands, entry_place{}, signal);
+        M::batch_max;
+    };
+
+/// Commits as a node does, whether the machine keeps `payload_bytes` or not.
+template <class M>
+void commit(M& machine, machine_position const& to, [[maybe_unused]] std::uint64_t payload_bytes) {
+    if constexpr (requires { machine.commit(to, payload_bytes); })
+        machine.commit(to, payload_bytes);
+    else machine.commit(to);
 }
 
 /// Applies a command as a node does, whether the machine wants to know its place or not.

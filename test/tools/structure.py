@@ -90,14 +90,14 @@ PARTS = {
                             "state_machine.hpp transport.hpp with_time.hpp timing/ "
                             "machines/adapted.hpp machines/check_types.hpp machines/markers.hpp "
                             "machines/result_types.hpp machines/shared_state.hpp "
-                            "machines/signatures.hpp "
+                            "machines/signatures.hpp turn_done.hpp "
                             "machines/tagged_result.hpp machines/user_fields.hpp", COMMON)},
         allows={Ban.VIRTUAL: "error_category.hpp", Ban.ENTROPY: "entropy.hpp",
                 Ban.MACROS: "optional_members.hpp version.hpp"},
         namespaces={"clocks": "time.hpp", "codecs": "codec.hpp entry.hpp entry_run.hpp",
                     "events": "observer.hpp", "levels": "known_types.hpp",
                     "log_stores": "log_store.hpp", "messages": "message.hpp",
-                    "machines": "command_guards.hpp state_machine.hpp",
+                    "machines": "command_guards.hpp state_machine.hpp turn_done.hpp",
                     "optional_members": "optional_members.hpp",
                     "quorums": "quorum_kind.hpp quorum_system.hpp",
                     "snapshot_stores": "snapshot_store.hpp", "timing": "cluster_time.hpp",
@@ -126,6 +126,7 @@ PARTS = {
     "node": Part(
         "one replica and its driver", "node.hpp threaded_node.hpp",
         {"machines": Layer("machines/", COMMON),
+         "folders": Layer("snapshot_files.hpp machines/staged_folder.hpp", f"{COMMON} log_stores"),
          # What both a node's user and its driver name.
          "node_values": Layer("node/announced_address.hpp node/blocking_executor.hpp "
                               "node/changes.hpp node/check_contracts.hpp node/check_policies.hpp "
@@ -143,7 +144,7 @@ PARTS = {
          "umbrella": Layer("quorate.hpp", f"{NODE} {POLICIES}")},
         allows={Ban.REAL_TIME: "machines/sessions.hpp", Ban.SYSTEM: "driver/sync_signal.hpp",
                 Ban.THREADS: "service/", Ban.TYPE_ERASURE: "service/"},
-        namespaces={"announcements": "node/announced_address.hpp",
+        namespaces={"announcements": "node/announced_address.hpp", "machines": "snapshot_files.hpp",
                     "option_checks": "node/options.hpp", "rehearsals": "node/rehearsal.hpp",
                     "retries": "node/retry.hpp node/session.hpp",
                     "until": "node/office.hpp node/until.hpp"},

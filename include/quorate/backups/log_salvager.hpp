@@ -111,6 +111,7 @@ private:
             return {errc::option_invalid,
                     "salvage: the state machine's database already contains data; give it an empty "
                     "one"};
+        if (auto f = machine_.check_is_scratch("salvage")) return f;
         auto [found, bad] = snapshots_.open();
         usable_ = std::move(found.whole);
         core::term_view const held{log_.base, log_.last, log_.terms};
@@ -133,7 +134,7 @@ private:
             if (!why) break;
             if (why.code == errc::wrong_policies) return {why.code, "salvage: " + why.text};
         }
-        if (usable_.empty() && log_.base.index)
+        if (usable_.empty() && (log_.base.index || machine_.traits().loads_in_place))
             return {why ? why.code : errc::store_corrupt,
                     codecs::concat({"salvage: no snapshot covers the compacted log",
                                     why ? ": " : "", why.text, "; use another member"})};

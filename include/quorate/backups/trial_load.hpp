@@ -50,6 +50,9 @@ private:
 /// Loads the state into the machine that `make()` returns. Never throws.
 template <class Make>
 failure load_into_new(Make&& make, trial_state const& s) {
+    static_assert(!in_place_machine<decltype(make())>,
+                  "restore: a trial would overwrite the store of a machine that loads in place; "
+                  "omit the factory");
     failure bad;
     auto const thrown =
         driver::call_machine([] { return "was being constructed to check a backup"; },

@@ -126,10 +126,10 @@ public:
     logged_configuration<Quorum> const* configuration_before() const {
         return configurations_.size() < 2 ? nullptr : &configurations_[configurations_.size() - 2];
     }
-    /// Is it a member of the first configuration of the log? A log that was cut does not know that
-    /// any more: its oldest configuration is a later one.
+    /// Is it a member of the first configuration of the log? A log that was cut beyond entry 1 does
+    /// not know that any more: its oldest configuration may be a later one.
     bool began_with(member_id who) const {
-        return !base().index && !configurations_.empty() &&
+        return base().index <= log_index{1} && !configurations_.empty() &&
                configurations_.front().value.is_member(who);
     }
     /// What a log or a snapshot must keep that begins behind `at`: the newest configuration up to

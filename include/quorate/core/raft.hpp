@@ -185,19 +185,28 @@ public:
     /// Asks for save_ballot and append_configuration. Preconditions: the log is empty, and this
     /// node is a member of `c`. All first members do this with the same `c`
     /// (rule: one-first-configuration).
-    void bootstrap(membership::configuration<Quorum> c, instant now, effects& out) {
+    ///
+    /// With `imported`, a durable snapshot of `first_entry(c)`, the log begins after that entry
+    /// instead (rule: imports-precede-the-log).
+    void bootstrap(membership::configuration<Quorum> c, instant now, effects& out,
+                   snapshot_id const& imported = {}) {
         assert(c.find(s_.self));
         checked_step const step{s_};
         s_.now = now;
         end_rest(s_);
-        auto const first = Terms::next({}, c.find(s_.self)->number);
+        auto const first = first_entry(c).term;
         // A bootstrapping node that lost power may find the ballot of its first attempt and no
         // entry. No other node has heard of that attempt, so it may be made again.
         assert(s_.log.last_index() == log_index{} &&
                (!s_.ballot.term || s_.ballot == ballot{first, s_.self}));
         s_.ballot = {first, s_.self};
         ask_save_ballot(s_, out);
-        append_configuration(s_, std::move(c), out);
+        if (imported.at.index) replace_log(s_, imported, {{imported.at, std::move(c)}}, out);
+        else append_configuration(s_, std::move(c), out);
+    }
+    /// Where `bootstrap` puts this configuration.
+    log_id first_entry(membership::configuration<Quorum> const& c) const {
+        return {Terms::next({}, c.find(s_.self)->number), {1}};
     }
 
     /// Makes `next` the membership, by the steps of membership::make_plan(). The leader appends the

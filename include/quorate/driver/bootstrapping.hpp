@@ -54,6 +54,7 @@ struct bootstrap_plan {
     /// Every server has this list at every start, also one that is not in it
     /// (rule: one-command-one-cluster).
     bool is_automatic = false;
+    node_id importer;  ///< see `node_options::import_from`
 
     bootstrap_plan() = default;
     [[gnu::cold]] bootstrap_plan(std::vector<first_member> list, Quorum q)
@@ -83,6 +84,10 @@ struct bootstrap_plan {
             return {errc::configuration_invalid,
                     codecs::concat(
                         {"bootstrap: this node, ", self.value, ", is not in the list of members"})};
+        if (importer && founder() != importer)
+            return {errc::option_invalid,
+                    codecs::concat({"import_from: node ", importer.value,
+                                    " must be one of the first voters, and no witness"})};
         return check_role(self, is_witness);
     }
     /// Fails if the list gives this node another role than it was started in.
@@ -97,11 +102,13 @@ struct bootstrap_plan {
                                 "the other role (--witness) with an empty directory"})};
     }
 
-    /// The only node that may bootstrap in an automatic start: the first voter that stores data.
+    /// The only node that may bootstrap in an automatic start: the importer, or else the first
+    /// voter that stores data.
     node_id founder() const {
         auto const& voters = quorum.members();
         for (auto const& m : members)
-            if (!m.witness && std::ranges::find(voters, m.id) != std::ranges::end(voters))
+            if (!m.witness && (!importer || m.id == importer) &&
+                std::ranges::find(voters, m.id) != std::ranges::end(voters))
                 return m.id;
         return {};
     }
@@ -135,6 +142,7 @@ struct bootstrap_plan {
                                    m.spare ? "/spare, " : ", "});
         out += membership::rule_text(quorum);
         if (is_automatic) out += ", with the autopilot";
+        if (importer) out += codecs::concat({", importing from ", importer.value});
         // As the others show it.
         std::ranges::replace_if(
             out, [](char c) { return c < ' ' || '~' < c; }, '?');
@@ -153,6 +161,15 @@ private:
     static constexpr std::size_t text_size_max = 1000;
 };
 
+/// Whether the node was stopped after it had bound its store to its own cluster, and before it had
+/// a log. A log that was lost is empty, too, but its node was a member (rule:
+/// lost-log-has-no-vote).
+inline bool was_cut_off(recovered_log const& log) {
+    auto const& id = log.identity;
+    bool const has_log = log.base.index < log.last || log.base.index;
+    return !has_log && log.joined != in_repair && id.cluster && id.cluster == cluster_of(id.store);
+}
+
 struct start_decision {
     event on;  ///< what the opening of the store means to the lifecycle
     start_report report;
@@ -164,11 +181,7 @@ struct start_decision {
 [[gnu::cold]] inline start_decision decide_start(start_call call, recovered_log const& log,
                                                  bool is_founder = false) {
     auto const& id = log.identity;
-    bool const has_log = log.base.index < log.last || log.base.index;
-    // A log that was lost is empty, too, but its node was a member (rule: lost-log-has-no-vote).
-    bool const was_cut_off =
-        !has_log && log.joined != in_repair && id.cluster && id.cluster == cluster_of(id.store);
-    if (id.cluster && !was_cut_off) {
+    if (id.cluster && !was_cut_off(log)) {
         std::string text = codecs::concat({"opened: this store already belongs to cluster ",
                                            to_text(id.cluster), " as member ", id.node.value});
         if (call == start_call::bootstrap) text += "; nothing was bootstrapped";
@@ -190,7 +203,7 @@ struct start_decision {
                 {start_kind::joined, codecs::concat({"this node's empty store ", to_text(id.store),
                                                      " is waiting to be added to a cluster"})}};
     std::string text = "opened: this node is waiting to be added to a cluster";
-    if (was_cut_off) text += "; it was stopped during a bootstrap: bootstrap it again";
+    if (was_cut_off(log)) text += "; it was stopped during a bootstrap: bootstrap it again";
     return {event::opened_to_join, {start_kind::opened, std::move(text)}};
 }
 

@@ -17,6 +17,8 @@
 #include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/identity.hpp>
+#include <quorate/driver/initial_state.hpp>
+#include <quorate/driver/initial_survey.hpp>
 #include <quorate/driver/lifecycle.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/network.hpp>
@@ -125,26 +127,36 @@ public:
         calls_.begin_start(std::move(r.op));
         // The options stay what they are, so this node can never run. A plan may be mended.
         if (auto bad = validate(options_)) return advance(event::must_end, std::move(bad));
+        if (options_.snapshots_on_demand && !options_.witness && !machine_.hosted().syncs())
+            r.refusal = {errc::option_invalid,
+                         "snapshots_on_demand: needs a durable state machine with sync_commits"};
         if (r.refusal) return advance(event::must_end, std::move(r.refusal));
         bootstrap_plan<quorum> plan{std::move(r.members), std::move(r.quorum)};
         plan.is_automatic = r.call == start_call::automatic;
+        plan.importer = options_.import_from;
         if (r.call == start_call::bootstrap || plan.is_automatic)
             if (auto bad =
                     plan.template check<typename Policies::terms>(options_.id, options_.witness))
                 return calls_.end_start(bad.code, {start_kind::opened, std::move(bad.text)});
         // A witness cannot lead the first term (rule: witness-never-leads).
         if (options_.witness && r.call == start_call::bootstrap) r.call = start_call::join;
+        if (plan.importer && plan.importer != options_.id && r.call == start_call::bootstrap)
+            r.call = start_call::join;
         if (plan.is_automatic) pilot_.get_or_make().admissions.list(plan.members);
         identity_.begin(r.call, std::move(plan), first_level(options_, machine_.traits()));
         show_program();
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
         if (machine_.hosted().loses_settings())
-            says_.tell(events::machine_warning{
-                {"the state machine that was passed to this node has no fresh(), so a snapshot is "
-                 "loaded into a default-constructed one, and its settings are lost; give it M "
-                 "fresh() const, or give the node a factory"},
-                options_.id});
+            warn(
+                "the state machine that was passed to this node has no fresh(), so a snapshot is "
+                "loaded into a default-constructed one, and its settings are lost; give it M "
+                "fresh() const, or give the node a factory");
+        if (!is_hosted && machine_.traits().should_load_in_place)
+            warn(
+                "the state machine has a pointer or no fields, so its state may be elsewhere, and "
+                "a snapshot would be loaded into it while commands are applied; declare static "
+                "constexpr bool loads_in_place = true, or false if each copy has its own state");
     }
     /// A leader hands over first: otherwise the others would wait for an election.
     void on(requests::stop& r) {
@@ -189,7 +201,8 @@ public:
         bool const takes_part = stage::running <= life_.at() && d.sender == identity_.cluster();
         if (!takes_part && life_.at() != stage::unnamed) return false;
         if (m.to != identity_.self()) return tell(identity_.misdirected(m)), false;
-        if (takes_part) return true;
+        if (takes_part) return !initial_ || accepts(d.parcel, d.sender);
+        if (!may_join(d.sender) || !accepts(d.parcel, d.sender)) return false;
         // Such a message binds a joiner; a handshake alone binds nothing (rule: bound-by-name).
         // It is heard when that is durable. Others are dropped until then, and come again.
         identity_.join(d.sender);
@@ -227,6 +240,11 @@ public:
 
     // ---- what the disk has done
 
+    /// Blocks, where the log is about to be opened. A host chooses the stores of its replicas.
+    void prepare(open_request& request) {
+        if (!is_hosted && identity_.may_bootstrap() && !options_.witness)
+            request.fresh = tagged_store(request.fresh, machine_.hosted(), imports());
+    }
     /// Blocks, where the log was opened. Compares the types with their record, loads the newest
     /// snapshot that the log reaches, and checks that this program can decode the log's commands.
     template <class Record>
@@ -238,6 +256,9 @@ public:
         a.unusable = snapshots_.restore(a.log);
         if (auto const& base = snapshots_.anew()) disk_.begin_anew(*base);
         if (a.bad || a.unusable) return;
+        if (!snapshots_.restored_index() && !a.log.base.index && !(is_hosted && a.log.last))
+            a.unusable = examine_initial_state(machine_.hosted(), a.log, imports(),
+                                               options_.replace_data, initial_.get_or_make());
         // Commands that need not be applied again are checked only if there is no record.
         auto const applied = std::max(a.log.base.index, snapshots_.restored_index());
         auto bad = guarded("the log store", [&] {
@@ -253,6 +274,7 @@ public:
         auto const opened = identity_.read(a.log);
         auto from = identity_.restore(a.log, a.unusable);
         if (auto const bad = std::move(scan_failure_); bad && !a.unusable) a.unusable = *bad;
+        if (initial_ && !a.unusable) a.unusable = check_initial_state(opened, from.last);
         if (a.unusable) return advance(event::opened_in_vain, std::move(a.unusable));
         std::tie(from.snapshot, from.held) = snapshots_.begin(a.log);
         log_past past{.era = {}, .payload_bytes = snapshots_.payload_bytes()};
@@ -261,11 +283,21 @@ public:
         machine_.start_at(from.applied(), past);
         machine_.time().start(options_.core, from.last, pump_.now());
         pump_.start(std::move(from), options_.entropy());
-        if constexpr (rules_of<Policies>::rests) snapshots_.resume_installation();
+        snapshots_.resume_installation();
+        if (!is_hosted && snapshots_.has_lost_count())
+            warn(
+                "this node's state is not compared with the others' after a restart; give the "
+                "state machine payload_bytes (doc/durable_machines.md)");
         advance(opened);
     }
     /// The store's binding to its cluster is durable.
-    void on_bound() { advance(event::bound); }
+    void on_bound() {
+        if constexpr (!is_hosted)
+            if (life_.at() == stage::bootstrapping && imports()) return begin_import();
+        advance(event::bound);
+    }
+    /// The snapshot with which the cluster begins is durable.
+    void on_imported() { advance(event::bound); }
     void on_closed() { advance(event::closed); }
 
     // ---- in each batch
@@ -328,6 +360,7 @@ public:
 
     void release_memory() {
         if (runs()) identity_.end_start();
+        if (pump_.raft()->last_index()) initial_.reset();
     }
     /// The execution context is gone: destroys all handlers uncalled.
     void drop() {
@@ -336,6 +369,8 @@ public:
     }
 
 private:
+    static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
+
     /// What this node does for its autopilot.
     struct pilot_state {
         tick_operation op{};
@@ -404,6 +439,65 @@ private:
         complete(op, ec, start_report{start_kind::opened, std::move(text)});
     }
 
+    void warn(char const* text) {
+        if (text) says_.tell(events::machine_warning{{text}, options_.id});
+    }
+    /// Returns false and stops the node if this is a failure.
+    bool passes(failure bad) {
+        if (!bad) return true;
+        pump_.fail(std::move(bad));
+        return false;
+    }
+
+    // ---- data that the machine has before the log (rule: initial-states-agree)
+
+    /// A store that outlives its process needs a snapshot to start from, even if it is empty.
+    bool imports() const { return options_.import_from || machine_.traits().loads_in_place; }
+    [[gnu::cold]] failure check_initial_state(event opened, log_index last) {
+        bool const founds = opened == event::opened_to_bootstrap;
+        machine_.await_state(initial_->has_data || (founds && imports()));
+        if (founds) return {};
+        auto const cluster = identity_.cluster();
+        auto bad = last ? initial_->check_replay(cluster) : initial_->check_joining(cluster);
+        if (!bad) warn(initial_->warning(cluster, false));
+        return bad;
+    }
+    [[gnu::cold]] bool may_join(cluster_id cluster) {
+        if (!initial_) return true;
+        if (!passes(initial_->check_joining(cluster))) return false;
+        machine_.await_state(initial_->has_data);
+        warn(initial_->warning(cluster, true));
+        return true;
+    }
+    /// False if the parcel brings the first entry, and the machine must not get it.
+    bool accepts(parcel const& p, cluster_id cluster) {
+        if (pump_.raft()->last_index()) initial_.reset();
+        auto const* const append = std::get_if<messages::append>(&p.message.body);
+        if (!initial_ || !append || append->prev.index || append->count == 0) return true;
+        return passes(initial_->check_replay(cluster));
+    }
+    [[gnu::cold]] void begin_import() {
+        auto const first = *identity_.first_configuration(pump_.now());
+        if (!passes(initial_->check_import(machine_.traits(), first.era.level))) return;
+        inform("saving the state machine's data as the cluster's first snapshot");
+        snapshots_.begin_import(pump_.raft()->first_entry(first),
+                                core::payload_of<rules_of<Policies>>(first), identity_.cluster());
+    }
+    [[gnu::cold]] void write_configuration() {
+        auto const cluster = identity_.cluster();
+        if (!is_hosted && imports()) {
+            snapshots_.bootstrap_from_import();
+        } else {
+            if (initial_ && !passes(initial_->check_replay(cluster))) return;
+            if (initial_) warn(initial_->warning(cluster, true));
+            pump_.step([&](auto& raft, auto& effects) {
+                auto const now = pump_.now();
+                raft.bootstrap(*identity_.first_configuration(now), now, effects);
+            });
+        }
+        inform("bootstrapped cluster " + to_text(cluster) + identity_.without_vote());
+    }
+
     // ---- the lifecycle, and what it says must be done
 
     void advance(event e, failure bad = {}) {
@@ -430,13 +524,7 @@ private:
                 return disk_.bind_cluster(identity_.cluster());
             case action::listen: return listen();
             case action::introduce: return introduce();
-            case action::write_configuration:
-                pump_.step([&](auto& raft, auto& effects) {
-                    auto const now = pump_.now();
-                    raft.bootstrap(*identity_.first_configuration(now), now, effects);
-                });
-                return inform("bootstrapped cluster " + to_text(identity_.cluster()) +
-                              identity_.without_vote());
+            case action::write_configuration: return write_configuration();
             case action::take_part: return take_part();
             case action::hand_over:
                 waiters_.stamp_before_stop(pump_);
@@ -495,10 +583,12 @@ private:
         auto [next, why] = identity_.meet(peer, pump_.now());
         if (why) return pump_.fail(std::move(why));
         tell(std::move(why.text));
+        if (next == event::gives_way && initial_ && !passes(initial_->check_joining({}))) return;
         if (next) advance(*next);
     }
     /// Whether this node stands still until other nodes do something.
     bool waits() const {
+        if (snapshots_.is_importing()) return false;
         if (life_.at() != stage::running) return life_.state() == run_state::waiting;
         auto const& raft = *pump_.raft();
         return raft.leader() ? raft.waits_for_lease() : !raft.is_removed();
@@ -574,8 +664,9 @@ private:
     lifecycle life_;
     identity<rules_of<Policies>> identity_;
     call_waiters calls_;
-    command_preview preview_;                ///< belongs to the disk while the store opens
-    core::on_demand<failure> scan_failure_;  ///< from `check_store`
+    command_preview preview_;                 ///< belongs to the disk while the store opens
+    core::on_demand<failure> scan_failure_;   ///< from `check_store`
+    core::on_demand<initial_state> initial_;  ///< from `check_store` until the log has an entry
     waiting_news waiting_;
     core::on_demand<pilot_state> pilot_;
 };

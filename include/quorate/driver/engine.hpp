@@ -38,6 +38,9 @@
 #include <quorate/node/default_parts.hpp>
 #endif
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// Runs a replica on Asio: it brings what callers, transport, timer and disk give to one strand, in
@@ -138,7 +141,17 @@ private:
 
     // A piece of work of a lane, on its way to where it may block and back.
     void start_job(lane which);
-    void run_job(lane which) { replica_.run(which); }
+    void run_job(lane which) {
+        replica_.run(which);
+        if (which != lane::machine) return;
+        // Until a deferred `apply` ends, it owns a share of this engine, and so of the machine.
+        if (auto* const pending = replica_.pending_apply())
+            pending->watch(&on_applied, pointer{this}.detach());
+    }
+    static void on_applied(void* share) {
+        auto* const self = static_cast<running_engine*>(share);
+        self->link_.post(posted_batch{pointer{self, false}, false});
+    }
     void end_job(lane which) {
         link_.unhold();
         run_batch([&] { replica_.end(which); });
@@ -281,9 +294,7 @@ void running_engine<Policies>::start_job(lane which) {
     link_.hold();
     auto& memory = job_memory_[static_cast<std::size_t>(which)];
     if (!memory) memory = new job_memory;
-    // Without an executor of its own, the machine has a job only to reset fields of its state.
-    auto const& where =
-        which == lane::machine && options_.machine ? options_.machine : options_.disk;
+    auto const& where = replica_.needs_machine_executor(which) ? options_.machine : options_.disk;
     blocking_job<running_engine> job{pointer{this}, job_allocator<std::byte>{memory}, which};
     if constexpr (queues_snapshot_jobs<Policies>) {
         if (which != lane::disk && which != lane::machine)
@@ -301,7 +312,7 @@ void running_engine<Policies>::start_job(lane which) {
 
 template <class Policies>
 void running_engine<Policies>::set_alarm() {
-    if (!replica_.is_open()) return alarm_.close();
+    if (!replica_.is_open() && replica_.deadline() == instant::max()) return alarm_.close();
     if (!alarm_.is_open()) alarm_.open(options_.clock, link_.strand());
     alarm_.set(replica_.deadline(), [self = pointer{this}] {
         self->alarm_.fired();
@@ -451,5 +462,7 @@ QUORATE_OF_ENGINE error_code engine<Policies>::query_threw(std::string_view what
 #undef QUORATE_OF_ENGINE
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -39,6 +39,9 @@ public:
     member_id self() const { return self_; }
     cluster_id cluster() const { return cluster_; }
     std::string const& address() const { return address_; }
+    bool may_bootstrap() const {
+        return call_ == start_call::bootstrap || call_ == start_call::automatic;
+    }
     /// It exists from `begin` until `end_start`.
     bootstrap_attempt<quorum>& bootstrapping() { return *bootstrapping_; }
     bootstrap_attempt<quorum> const& bootstrapping() const { return *bootstrapping_; }
@@ -53,8 +56,7 @@ public:
         call_ = call;
         level_most_ = level_most;
         bootstrapping_.get_or_make();
-        if (call == start_call::bootstrap || call == start_call::automatic)
-            bootstrapping_->begin(std::move(plan), level_most);
+        if (may_bootstrap()) bootstrapping_->begin(std::move(plan), level_most);
     }
     /// The node runs in its cluster. Of an attempt to bootstrap, only handshakes need something.
     void end_start() {

@@ -22,6 +22,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/time.hpp>
+#include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 
@@ -105,7 +106,7 @@ public:
           cursor_{log_stores::log_sharer<store_type> ? 0 : options.core.inflight_bytes_max},
           // Without an executor for the machine, heartbeats and timers run between two turns.
           turn_length_{options.core.heartbeat_interval / 10} {
-        turn_.isolates_resets = true;
+        turn_.isolates_resets = turn_.may_suspend = true;
     }
 
     machine_traits const& traits() const { return hosted_.traits(); }
@@ -120,7 +121,7 @@ public:
         cursor_.start_at(base);
         time_.on_loaded(base);
         turn_.past = past;
-        hosted_.use_level(past.era.level);
+        tell_level();
     }
     log_index applied() const { return cursor_.applied(); }
     /// What the log says up to there. Precondition: not busy.
@@ -143,6 +144,16 @@ public:
 
     /// No turn begins while the machine must rest, since its state is being saved.
     void rest(bool must) { rests_ = must; }
+    /// No turn begins either while the machine does not have the state of the log: before its data
+    /// is imported or replaced, and after `replace` if it loads in place.
+    void await_state(bool must) { awaits_state_ = must; }
+    bool awaits_state() const { return awaits_state_; }
+
+    /// After `run`: the end of a deferred `apply` that is still to come, or null.
+    machines::apply_signal* pending_apply() const { return turn_.pending.get(); }
+    /// After `run`: whether the turn needs another `run` once that has come.
+    bool is_suspended() const { return turn_.is_suspended; }
+
     /// The commands reach a multiple of this many bytes now and then. There the machine rests until
     /// `pass_point`, so that its state can be saved. The next point was chosen before the size of
     /// the newest snapshot was known, so it moves on to a multiple of a new spacing.
@@ -167,7 +178,8 @@ public:
         point_ = never;
         runs_.reset();
         read_.reset();
-        hosted_.use_level(past.era.level);
+        awaits_state_ = traits().loads_in_place;
+        tell_level();
     }
 
     /// Makes the next turn. False if nothing is due, or a turn is in flight. `has_callers`: writes
@@ -176,7 +188,7 @@ public:
     bool begin(Raft const& raft, read_waiters& reads, bool has_callers, cluster_id cluster,
                instant now) {
         reached_point_ = false;
-        if (busy_ || rests_) return false;
+        if (busy_ || rests_ || awaits_state_) return false;
         if (point_ == never && turn_.past.payload_bytes != 0) pass_point();
         if (is_at_point()) return false;
         if (runs_.get_or_make().empty()) {
@@ -198,6 +210,7 @@ public:
     }
     /// Blocks for as long as the machine takes.
     void run() {
+        if (auto bad = hosted_.use_postponed_level()) return void(turn_.bad = std::move(bad));
         hosted_.run(turn_,
                     {&clock_, [](void* clock) { return static_cast<clock_type*>(clock)->now(); }});
     }
@@ -267,6 +280,13 @@ private:
         return machine;
     }
 
+    /// A lower level before an import would erase the fields of later releases.
+    void tell_level() {
+        auto const level = turn_.past.era.level;
+        if (traits().loads_in_place || awaits_state_) hosted_.postpone_level(level);
+        else hosted_.use_level(level);
+    }
+
     static constexpr std::uint64_t never = ~std::uint64_t{0};
     std::uint64_t next_point() const {
         return turn_.past.payload_bytes == 0 ? never
@@ -324,6 +344,7 @@ private:
     std::uint64_t applied_bytes_ = 0;
     bool busy_ = false;
     bool rests_ = false;
+    bool awaits_state_ = false;
     bool within_disk_ = false;
     bool reached_point_ = false;  ///< by the last turn
     bool was_cut_ = false;        ///< the time of the last turn was over before its reads had run

@@ -34,6 +34,7 @@
 #include <quorate/observer.hpp>
 #include <quorate/quorums/lease.hpp>
 #include <quorate/space.hpp>
+#include <quorate/turn_done.hpp>
 #include <quorate/work_progress.hpp>
 #include <type_traits>
 #include <utility>
@@ -148,6 +149,7 @@ public:
 
         // 7. Operators' calls, the status, and the end of the node if it has come.
         finish();
+        if (is_suspended_) resume_turn(engine);
 
         // 8. The disk again: the machine may need entries that must be read first.
         bool const has_used_disk = use_disk(engine);
@@ -201,7 +203,7 @@ public:
     bool is_over() const { return conductor_.is_over(); }
     /// When `on_timer` is due; instant::max() if never.
     instant deadline() const {
-        if (!is_open()) return instant::max();
+        if (!is_open()) return is_suspended_ ? abandons_turn_at_ : instant::max();
         if (!pump_.raft()) return says_.opening_due(pump_.now());
         return std::min({pump_.deadline(), waiters_.deadline(), admin_.deadline(),
                          snapshots_.deadline(), conductor_.deadline(), space_deadline()});
@@ -236,6 +238,18 @@ public:
         else if (which == lane::machine) machine_.run();
         else snapshots_.run(which);
     }
+    /// Whether the job that has just begun must run on the machine's executor, which by default is
+    /// the node's.
+    bool needs_machine_executor(lane which) const {
+        auto const& machine = machine_.traits();
+        if (which == lane::machine)
+            return options_.machine || machine.defers || machine.loads_in_place;
+        if (!machine.loads_in_place) return false;
+        if (which == lane::disk) return disk_.call() == disk_call::open;
+        return which == lane::save && snapshots_.uses_machine();
+    }
+    /// Where `run(lane::machine)` was called: see machine_lane.
+    machines::apply_signal* pending_apply() const { return machine_.pending_apply(); }
     /// See snapshots::queue().
     bool queue_snapshot_job(lane which) { return snapshots_.queue(which); }
     bool has_large_state() const { return snapshots_.has_large_state(); }
@@ -243,8 +257,10 @@ public:
     /// Takes what `run` gave, or a sync that was submitted.
     void end(lane which) {
         if (which == lane::disk) end_disk();
-        else if (which == lane::machine) end_turn();
-        else snapshots_.end(which);
+        else if (which != lane::machine) snapshots_.end(which);
+        else if (machine_.is_suspended()) is_suspended_ = true;
+        else end_turn();
+        if (snapshots_.has_imported()) conductor_.on_imported();
     }
     /// Whether the disk's job on a host also destroys the state machine. Callers may keep a stopped
     /// node, while the host opens or deletes its database (rule: databases-follow-replicas).
@@ -368,7 +384,7 @@ private:
         if (pump_.bad()) return conductor_.stop_for_failure();
         admin_.settle();
         if (conductor_.stop_if_handed_over() || !pump_.raft()) return;
-        auto const applied = machine_.applied();
+        auto const applied = snapshots_.applied();
         batch_figures figures{applied, budget().count(), budget().bytes(), waiters_.reads->size(),
                               pump_.measure_lag(applied)};
         figures.resting = pump_.raft()->is_resting();
@@ -406,13 +422,25 @@ private:
         if (!machine_.begin(*pump_.raft(), *waiters_.reads, waiters_.writes->has_proposals(),
                             network_.cluster(), pump_.now()))
             return false;
-        if (options_.machine || resets) {
+        if (options_.machine || resets || machine_.traits().defers) {
             engine.start_job(lane::machine);
             return false;
         }
         machine_.run();
         end_turn();
         return !pump_.bad() && machine_.has_more(*pump_.raft());
+    }
+    /// A node that stops waits only so long for a deferred `apply`: the thread that would finish it
+    /// may be waiting for the stop.
+    template <class Engine>
+    void resume_turn(Engine& engine) {
+        if (!is_open())
+            abandons_turn_at_ =
+                std::min(abandons_turn_at_, pump_.now() + options_.core.election_timeout);
+        bool const is_finished = machine_.pending_apply()->is_finished();
+        is_suspended_ = !is_finished && pump_.now() < abandons_turn_at_;
+        if (is_finished) engine.start_job(lane::machine);
+        else if (!is_suspended_) end_turn();
     }
     void end_turn() {
         auto const& raft = *pump_.raft();
@@ -475,6 +503,7 @@ private:
                 types_failure_.get_or_make(std::move(bad));
             return;
         }
+        if (auto* const request = disk_.opening()) conductor_.prepare(*request);
         disk_.run();
         if constexpr (log_stores::log_sharer<store_type>)
             if (closes_database()) machine_.hosted().destroy();
@@ -657,7 +686,9 @@ private:
     core::on_demand<failure> types_failure_;  ///< from the job that writes the record
     shortage_pause types_pause_;  ///< before the record is written again after a failure
     term settled_in_;
+    instant abandons_turn_at_ = instant::max();
     disk_use disk_use_ = disk_use::none;
+    bool is_suspended_ = false;  ///< the turn waits for a deferred `apply`, and has no job
 };
 
 }  // namespace quorate::inline v1::driver

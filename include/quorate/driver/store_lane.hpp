@@ -263,6 +263,8 @@ public:
         });
     }
 
+    /// What `run` is about to open the store with; null if it makes another call.
+    open_request* opening() { return call() == disk_call::open ? &*opening_ : nullptr; }
     /// What `run` gave, if the store is open now; otherwise null. Called where `run` was.
     disk_answer* opened() { return call() == disk_call::open && !call_->bad ? &*call_ : nullptr; }
 

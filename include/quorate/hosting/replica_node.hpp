@@ -11,6 +11,7 @@
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/hosting/hosted_policies.hpp>
 #include <quorate/hosting/options.hpp>
+#include <quorate/machines/adapted.hpp>
 #include <quorate/node.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/state_machine.hpp>
@@ -69,6 +70,10 @@ struct replica_maker {
 template <class Machine, class Policies>
 class replica_of : public replica_node<Policies> {
     using base = replica_node<Policies>;
+    static_assert(!in_place_machine<Machine> &&
+                      !machines::applies_in_two_steps<machines::plain_form<Machine>>,
+                  "host: a state machine that loads in place or takes a turn_done needs a "
+                  "quorate::node of its own");
 
 public:
     using node_type = node<Machine, hosted_policies<Policies>>;

@@ -4,6 +4,8 @@
 #define QUORATE_MACHINES_ADAPTED_HPP
 
 #include <algorithm>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <boost/throw_exception.hpp>
 #include <concepts>
 #include <cstddef>
@@ -20,6 +22,7 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/timing/access.hpp>
+#include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <stdexcept>
@@ -66,13 +69,14 @@ bool omits_set_fields(Machine const& machine) {
 }
 
 /// Saves the machine into memory, and calls `load(reader&)` with those bytes. Throws
-/// std::runtime_error unless the machine then saves the same bytes again.
+/// std::runtime_error unless it reads them all, and a canonical machine then saves them again.
 template <class Machine, class Load>
-void reload(Machine const& machine, Load load) {
+void reload(Machine const& machine, bool is_canonical, Load load) {
     writer saved;
     machine.save(saved);
     reader in{saved.view()};
     load(in);
+    if (in.done() && !is_canonical) return;
     byte_comparison loaded{saved.view()};
     writer again{{&loaded, &byte_comparison::take}, 4096};
     if (in.done()) machine.save(again);
@@ -82,6 +86,37 @@ void reload(Machine const& machine, Load load) {
             "the upgrade saved and loaded the state, and got another one; load must replace the "
             "whole state with what save wrote"});
 }
+
+/// Turns the folders of a machine into bytes, and back. Defined in snapshot_files.hpp.
+template <class M>
+struct folder_state;
+
+template <class M>
+consteval bool check_folder_state() {
+    if constexpr (saves_files<M>)
+        static_assert(
+            requires { sizeof(folder_state<M>); },
+            "state_machine: for save_files, include <quorate/snapshot_files.hpp>");
+    return true;
+}
+
+/// The commands and results of a deferred `apply`, which its `turn_done` keeps alive.
+template <class M>
+struct deferred_batch : boost::intrusive_ref_counter<deferred_batch<M>> {
+    using command = typename M::command;
+    using result = value_of<typename M::result>;
+
+    explicit deferred_batch(std::span<command> given)
+        : size{given.size()},
+          commands{std::make_unique<command[]>(size)},
+          results{std::make_unique<result[]>(size)} {
+        std::ranges::move(given, commands.get());
+    }
+
+    std::size_t size;
+    std::unique_ptr<command[]> commands;
+    std::unique_ptr<result[]> results;
+};
 
 /// Replaces timing::machine_clock in a machine without time.
 struct no_clock {
@@ -105,7 +140,9 @@ namespace quorate::inline v1 {
 /// to a copy of the state. It is at the newest release until `use_level` or `load` says otherwise.
 template <class M>
 class adapted {
-    static_assert(check_state_machine<M>());
+    static_assert(check_state_machine<M>() && machines::check_folder_state<M>());
+    static constexpr bool has_files = machines::saves_files<M>;
+    using files = machines::folder_state<M>;
     static constexpr std::uint8_t newest = machines::newest_release<typename M::command>;
     static constexpr bool is_timed = machines::has_time<typename M::command>;
     using clock_type = std::conditional_t<is_timed, timing::machine_clock<M>, machines::no_clock>;
@@ -136,7 +173,8 @@ public:
                 return result();
             }
         resume_clock();
-        if constexpr (machines::applies_whole<M> || !machines::is_variant<command>)
+        if constexpr (deferring_machine<M>) return apply_and_wait(c, place);
+        else if constexpr (machines::applies_whole<M> || !machines::is_variant<command>)
             return run(std::move(c), 0, at);
         else return std::visit([&](auto& held) { return run(std::move(held), c.index(), at); }, c);
     }
@@ -164,6 +202,29 @@ public:
         machine_.apply(commands);
     }
 
+    /// See machines::applies_in_two_steps. Precondition: no command is a stamp.
+    void begin_apply(std::span<command> commands, entry_place const& /*last*/,
+                     machines::apply_signal::pointer const& signal)
+        requires deferring_machine<M>
+    {
+        resume_clock();
+        batch_ = new machines::deferred_batch<M>{commands};
+        turn_done done{new machines::shared_completion{signal, batch_}};
+        commands = {batch_->commands.get(), batch_->size};
+        if constexpr (std::is_void_v<typename M::result>) machine_.apply(commands, std::move(done));
+        else machine_.apply(commands, {batch_->results.get(), batch_->size}, std::move(done));
+    }
+    machines::value_of<result> take_result(std::size_t i)
+        requires deferring_machine<M>
+    {
+        auto value = std::move(batch_->results[i]);
+        if (i + 1 == batch_->size) batch_.reset();
+        if constexpr (machines::tags_results<M>) return tagged(0, std::move(value));
+        else return value;
+    }
+    static constexpr std::size_t batch_max = 1024;
+    static constexpr bool loads_in_place = in_place_machine<M>;
+
     static bool admissible(command const& c) { return machines::is_admissible<M>(c); }
     static bool frees_space(command const& c) {
         return machines::marks_freeing_commands<M>() && machines::is_freeing<M>(c);
@@ -175,7 +236,7 @@ public:
                   machines::level_of_release(machines::alternatives_of<command>{}, 2) - 1});
     /// Whether a level with a later release makes `use_level` save, and perhaps reload, the state.
     static constexpr bool resets_state = [] {
-        if constexpr (newest == 1 || durable_machine<M>) return false;
+        if constexpr (newest == 1 || durable_machine<M> || has_files) return false;
         else if constexpr (machines::saves_fields<M>) return codecs::growing<M>;
         else return true;
     }();
@@ -199,24 +260,29 @@ public:
     }
     void save(writer& out) const {
         clock_.save(out);
-        machines::save_with(fields(), machine_, out);
+        if constexpr (has_files) frozen_state().save(out);
+        else machines::save_with(fields(), machine_, out);
     }
     auto freeze() const
-        requires machines::freezes<M>
+        requires machines::freezes<M> || has_files
     {
         struct frozen {
             codecs::field_filter fields;
-            std::remove_cvref_t<decltype(std::declval<M const&>().freeze())> state;
+            decltype(std::declval<adapted const&>().frozen_state()) state;
             clock_type clock;
             void save(writer& out) const {
                 clock.save(out);
                 machines::save_with(fields, state, out);
             }
         };
-        return frozen{fields(), machine_.freeze(), clock_};
+        return frozen{fields(), frozen_state(), clock_};
     }
     void load(reader& in) { load(in, snapshot_version); }
     void load(reader& in, std::uint32_t version) {
+        if constexpr (marks_loads) {
+            if constexpr (!has_files) commit_and_sync({});
+            is_marked_ = true;
+        }
         if constexpr (newest != 1) {
             release_ = machines::release_in(version);
             version &= ~machines::release_bits;
@@ -236,13 +302,15 @@ public:
         requires durable_machine<M>
     {
         resume_clock();
-        if constexpr (requires { machine_.commit(to, payload_bytes); })
-            machine_.commit(to, payload_bytes);
-        else machine_.commit(to);
+        if constexpr (marks_loads)
+            if (std::exchange(is_marked_, false)) return end_load(to, payload_bytes);
+        machines::commit(machine_, to, payload_bytes);
     }
     machine_position position() const
         requires durable_machine<M>
     {
+        if constexpr (has_files)
+            if (files::is_marked(machine_)) return {};
         auto const found = machine_.position();
         if constexpr (is_timed)
             if (found != machine_position{}) clock_.open(machine_);
@@ -271,6 +339,36 @@ public:
 
 private:
     codecs::field_filter fields() const { return {machines::fields_of_release<command>(release_)}; }
+    auto frozen_state() const {
+        if constexpr (has_files) return files::freeze(machine_);
+        else if constexpr (machines::freezes<M>) return machine_.freeze();
+    }
+
+    /// While its store is being replaced, a machine has no position (rule: loads-in-place-restart).
+    static constexpr bool marks_loads = in_place_machine<M> && durable_machine<M>;
+    void commit_and_sync(machine_position const& to, std::uint64_t payload_bytes = 0)
+        requires marks_loads
+    {
+        machines::commit(machine_, to, payload_bytes);
+        static_cast<void>(machine_.sync_commits());
+    }
+    void end_load(machine_position const& to, std::uint64_t payload_bytes)
+        requires marks_loads
+    {
+        if constexpr (!has_files) commit_and_sync({});
+        commit_and_sync(to, payload_bytes);
+        if constexpr (has_files) files::unmark(machine_);
+    }
+
+    result apply_and_wait(command& c, entry_place const& place)
+        requires deferring_machine<M>
+    {
+        auto const signal = machines::apply_signal::make();
+        begin_apply({std::addressof(c), 1}, place, signal);
+        if (auto const& bad = signal->wait()) boost::throw_exception(std::runtime_error{bad.text});
+        return static_cast<result>(take_result(0));
+    }
+
     void resume_clock() {
         if constexpr (is_timed && durable_machine<M>) clock_.resume(machine_);
     }
@@ -280,7 +378,8 @@ private:
         codecs::field_access::reads_state(in) = true;
         if constexpr (requires { machine_.load(in, version); })
             if (version != machines::version_of<M>()) return machine_.load(in, version);
-        if constexpr (machines::saves_fields<M>) in(machine_);
+        if constexpr (has_files) files::load(machine_, in, version);
+        else if constexpr (machines::saves_fields<M>) in(machine_);
         else machine_.load(in);
     }
 
@@ -328,7 +427,7 @@ private:
     /// (rule: upgrades-reset-new-fields). A node has done this already, with a fresh machine.
     void reset_later_fields() {
         if (!machines::omits_set_fields(*this)) return;
-        machines::reload(*this, [this](reader& in) {
+        machines::reload(*this, machines::saves_canonically<M>, [this](reader& in) {
             load(in, machines::version_at<M>(level_) | machines::bits_of_release(release_) |
                          clock_.version());
         });
@@ -337,7 +436,11 @@ private:
     M machine_{};
     std::uint32_t level_ = level_at_first;
     std::uint8_t release_ = newest;
+    bool is_marked_ = false;  ///< from `load` until the next commit
     clock_type clock_;
+    [[no_unique_address]] std::conditional_t<
+        deferring_machine<M>, boost::intrusive_ptr<machines::deferred_batch<M>>, std::monostate>
+        batch_;
 };
 
 }  // namespace quorate::inline v1
@@ -363,7 +466,8 @@ template <class M>
 concept plain_machine = is_adapted<M> || wrapping_machine<M> ||
                         (applies_whole<M> && !takes_context<M, typename M::command> &&
                          !has_markers<typename M::command> && !has_time<typename M::command> &&
-                         snapshottable_machine<M>);
+                         snapshottable_machine<M> && !deferring_machine<M> &&
+                         (!in_place_machine<M> || embeds_machine<M>));
 
 /// The type in which the driver runs `M`.
 template <class M>
@@ -375,6 +479,17 @@ M const& machine_in(plain_form<M> const& plain) {
     if constexpr (plain_machine<M>) return plain;
     else return plain.machine();
 }
+
+/// The machine inside `adapted`, and inside wrappers that have `wrapped_machine()`.
+template <class M>
+auto const& unwrapped(M const& plain) {
+    if constexpr (is_adapted<M>) return plain.machine();
+    else if constexpr (wrapping_machine<M> && requires { plain.wrapped_machine(); })
+        return machines::unwrapped(plain.wrapped_machine());
+    else return plain;
+}
+template <class M>
+using unwrapped_type = std::remove_cvref_t<decltype(machines::unwrapped(std::declval<M const&>()))>;
 
 /// The release of a machine in its plain form.
 template <class M>

@@ -7,7 +7,9 @@
 #include <quorate/codec.hpp>
 #include <quorate/context.hpp>
 #include <quorate/machines/markers.hpp>
+#include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
+#include <span>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -29,9 +31,20 @@ concept applies = applies_with<M, Command, entry_place> || applies_with<M, Comma
 template <class M, class Command>
 concept takes_context = !applies_with<M, Command, entry_place> && applies_with<M, Command, context>;
 
+/// See `deferring_machine`. The braces exclude templates.
+template <class M>
+concept takes_completion =
+    has_result<M> && requires(M& m, std::span<typename M::command> commands, turn_done done) {
+        requires(std::is_void_v<typename M::result> && requires { m.apply({commands}, {done}); }) ||
+                    (!std::is_void_v<typename M::result> &&
+                     requires(std::span<typename M::result> results) {
+                         m.apply({commands}, {results}, {done});
+                     });
+    };
+
 /// Other functions named `apply` are then the machine's own (rule: whole-apply-comes-first).
 template <class M>
-concept applies_whole = has_result<M> && applies<M, typename M::command>;
+concept applies_whole = has_result<M> && (applies<M, typename M::command> || takes_completion<M>);
 
 template <class M, class... Command>
 constexpr bool applies_all(codecs::type_list<Command...> /*commands*/) {

@@ -29,12 +29,17 @@
 #include <quorate/machines/user_fields.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
+#include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
+#include <span>
 #include <stdexcept>
 #include <string>
 #include <type_traits>
 #include <utility>
 #include <variant>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// Writes that are executed once, however often they are sent: `sessions<M>` is a state machine
 /// around yours. doc/applications.md shows it; `quorate::session` (node/session.hpp) is the client
@@ -440,6 +445,35 @@ public:
         return r;
     }
 
+    /// See machines::applies_in_two_steps.
+    void begin_apply(std::span<command> commands, entry_place const& at,
+                     machines::apply_signal::pointer const& signal)
+        requires machines::applies_in_two_steps<wrapped>
+    {
+        check_records();
+        command& c = commands.front();
+        auto* own = std::get_if<0>(&c.what);
+        begun_ = {};
+        if (auto* const o = std::get_if<1>(&c.what); o && !c.window().closes) {
+            auto const v = look_up(*o, c.digest(), c.window());
+            begun_ = {{v.outcome, v.answer ? *v.answer : value{}, {}}, v.answer};
+            if (v.runs) own = std::addressof(*o->what);
+        } else if (!own) begun_.given = apply(std::move(c), at);
+        begun_.runs = own != nullptr;
+        if (own) machine_.begin_apply({own, 1}, at, signal);
+        else signal->finish({});
+    }
+    result take_result(std::size_t /*i*/)
+        requires machines::applies_in_two_steps<wrapped>
+    {
+        if (begun_.runs) begun_.given.what = machine_.take_result(0);
+        if (begun_.runs && begun_.stored) *begun_.stored = begun_.given.what;
+        return std::move(begun_.given);
+    }
+    /// Whether a command runs may depend on the size of the result before it.
+    static constexpr std::size_t batch_max = 1;
+    static constexpr bool loads_in_place = in_place_machine<M>;
+
     static bool admissible(command const& c) {
         auto const* const own = c.own_command();
         return !own || machines::is_admissible<M>(*own);
@@ -474,9 +508,7 @@ public:
         check_records();
         machines::save_session_records(table_, machine_);
         lacks_records_ = false;
-        if constexpr (requires { machine_.commit(to, payload_bytes); })
-            machine_.commit(to, payload_bytes);
-        else machine_.commit(to);
+        machines::commit(machine_, to, payload_bytes);
         position_ = to;
     }
     /// Throws std::runtime_error if the stored sessions are damaged, so the node does not start.
@@ -571,9 +603,13 @@ private:
             return machines::apply(machine_, std::move(c), at), value{};
         else return machines::apply(machine_, std::move(c), at);
     }
+    auto look_up(once<typename M::command> const& o, std::uint64_t digest,
+                 machines::window_fields const& window) {
+        return table_.take(o.session, o.number, digest, o.time, window.keep, window.owner);
+    }
     result take(once<typename M::command>&& o, std::uint64_t digest,
                 machines::window_fields const& window, entry_place const& at) {
-        auto const v = table_.take(o.session, o.number, digest, o.time, window.keep, window.owner);
+        auto const v = look_up(o, digest, window);
         if (v.runs) *v.answer = execute(std::move(*o.what), at);
         return {v.outcome, v.answer ? *v.answer : value{}, {}};
     }
@@ -584,7 +620,16 @@ private:
         machine.save(out);
     }
 
+    struct begun_command {
+        result given{};
+        value* stored = nullptr;  ///< its answer in `table_`
+        bool runs = false;
+    };
+
     wrapped machine_{};
+    [[no_unique_address]] std::conditional_t<machines::applies_in_two_steps<wrapped>, begun_command,
+                                             std::monostate>
+        begun_{};
     table table_;
     bool lacks_records_ = false;  ///< a state was found without them, at a level not yet known
     std::optional<machine_position> position_ = load_stored_sessions();
@@ -618,5 +663,7 @@ struct renewal<sessions<M>> {
 };
 
 }  // namespace quorate::inline v1::machines
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -11,19 +11,27 @@
 
 namespace quorate::inline v1::machines {
 
+inline constexpr std::size_t examined_bytes_max = 4096;
+
 /// A type that certainly holds no pointer: std::bit_cast to one that does is no constant
 /// expression. A large type is not examined, to bound the compiler's work.
 template <class T>
-concept pointer_free = std::is_trivially_copyable_v<T> && sizeof(T) <= 4096 && requires {
-    typename std::bool_constant<(
-        static_cast<void>(std::bit_cast<T>(std::array<std::byte, sizeof(T)>{})), true)>;
-};
+concept pointer_free =
+    std::is_trivially_copyable_v<T> && sizeof(T) <= examined_bytes_max && requires {
+        typename std::bool_constant<(
+            static_cast<void>(std::bit_cast<T>(std::array<std::byte, sizeof(T)>{})), true)>;
+    };
 
 /// A machine that probably keeps its state elsewhere, so that loading a second instance would
 /// overwrite the state of the first: it has no fields, or pointers that it cannot own.
 template <class M>
 concept may_share_state = !saves_fields<M> && !renewal<M>::has_fresh &&
                           (std::is_empty_v<M> || (renewal<M>::is_copied && !pointer_free<M>));
+
+/// Such a machine that has not said whether it loads in place. A large one holds its own state.
+template <class M>
+concept should_load_in_place =
+    may_share_state<M> && sizeof(M) <= examined_bytes_max && !requires { M::loads_in_place; };
 
 }  // namespace quorate::inline v1::machines
 

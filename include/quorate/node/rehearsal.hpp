@@ -79,8 +79,13 @@ inline comparison compare(std::span<rehearsal::step const> a, std::span<rehearsa
     return out;
 }
 
-/// The checksum of what a machine saves.
+/// The checksum of what a machine saves, or of its digest; 0 if its states cannot be compared.
 inline std::pair<std::uint32_t, failure> checksum_of(driver::hosted_machine& machine) {
+    if (!machine.traits().is_canonical) {
+        std::uint64_t digest = 0;
+        auto bad = machine.state_digest(digest);
+        return {static_cast<std::uint32_t>(digest ^ (digest >> 32U)), std::move(bad)};
+    }
     std::uint32_t sum = 0;
     writer to{{&sum,
                [](void* s, bytes_view piece) {
@@ -136,7 +141,7 @@ failure rewind(Shelf& shelf, recovered_log const& log, driver::hosted_machine& m
                replay_plan& plan) {
     auto const [newest, older] = shelf.restored();
     plan.begin = std::max({log.base.index, newest.at.index, shelf.held()});
-    bool const has_all = older.at.index || !log.base.index;
+    bool const has_all = older.at.index || (!log.base.index && !machine.traits().loads_in_place);
     if (!newest.at.index || !has_all || shelf.held()) return {};
     // The snapshot is saved again, so that its version need not be this program's.
     machine.use_level(era_after(log, newest.at.index).level);
@@ -148,7 +153,7 @@ failure rewind(Shelf& shelf, recovered_log const& log, driver::hosted_machine& m
     machine.replace();
     machine.discard();
     plan.begin = older.at.index;
-    plan.snapshot = {newest.at.index, sum};
+    if (machine.traits().is_comparable()) plan.snapshot = {newest.at.index, sum};
     return {};
 }
 
@@ -165,7 +170,7 @@ failure replay(Store& store, recovered_log const& log, driver::hosted_machine& m
     auto const now = [](void* c) { return static_cast<clocks::steady*>(c)->now(); };
     auto const look = [&] {
         auto [sum, f] = checksum_of(machine);
-        out.states.push_back({t.applied, sum});
+        if (machine.traits().is_comparable()) out.states.push_back({t.applied, sum});
         if (!f && t.applied == plan.snapshot.at && sum != plan.snapshot.result)
             out.unlike_saved = t.applied;
         return f;
@@ -238,7 +243,7 @@ inline std::string difference(rehearsal const& before, rehearsal const& now) {
 /// machine_failed. The machines are default-constructed, unless a machine_factory is given.
 ///
 /// Blocks the calling thread. Errors: those of the start of a node, store_foreign (the directory is
-/// a witness's), option_invalid (`witness` is set).
+/// a witness's), option_invalid (`witness` is set, or the store of an `in_place_machine` has data).
 template <class Machine, class Policies, class Factory = std::nullptr_t>
 std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
                                        std::uint64_t state_each = 10'000, Factory factory = {}) {
@@ -254,6 +259,7 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
     bad = driver::check_has_data("rehearse", log.identity.store, copy.witness);
     if (!bad)
         bad = driver::make_type_record<Policies>(copy, machine.traits()).open(log.identity.store);
+    if (!bad) bad = machine.check_is_scratch("rehearse");
     if (!bad) bad = shelf.restore(log, machine, unseen);
     if (!bad) bad = rehearsals::rewind(shelf, log, machine, plan);
     if (!bad) bad = rehearsals::replay(store, log, machine, plan, out);

@@ -134,6 +134,9 @@ struct node_status {
     /// What this node's autopilot reported last. Use it like a `std::optional`, which is empty if
     /// the node has no autopilot.
     core::on_demand<autopilot_status> autopilot{};
+    /// This node has a state that is not regularly compared with those of the others. doc/repair.md
+    /// lists the reasons.
+    bool not_compared = false;
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

@@ -56,7 +56,7 @@ consteval bool check_timed_machine() {
     static_assert(!durable_machine<M> || stores_time<M>,
                   "state_machine: a durable machine with quorate::with_time must store the time; "
                   "give it void use_time(cluster_time) and cluster_time saved_time() const");
-    static_assert(!batching_machine<M> || uses_time<M>,
+    static_assert(!(batching_machine<M> || deferring_machine<M>) || uses_time<M>,
                   "state_machine: apply for batches gets no context; with quorate::with_time, give "
                   "the machine void use_time(quorate::cluster_time)");
     static_assert((machines::version_of<M>() >> 29U) == 0,

@@ -24,6 +24,7 @@
 #include <quorate/state_machine.hpp>
 #include <quorate/time.hpp>
 #include <quorate/timing/access.hpp>
+#include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <stdexcept>
@@ -75,6 +76,11 @@ struct machine_turn {
     bool isolates_resets = false;
     bool is_reset_next = false;         ///< the next turn is such a turn
     timing::turn_time* time = nullptr;  ///< only a node with a timed machine sets it
+    /// The end of a deferred `apply` that has begun. If the turn may be suspended, `run` returns
+    /// instead of waiting for it, and is called again when it has come.
+    machines::apply_signal::pointer pending;
+    bool may_suspend = false;
+    bool is_suspended = false;
     /// They may run when `last` is applied.
     std::vector<pending_read> reads;
     std::size_t answered = 0;  ///< so many of the reads, from the first one on, have run
@@ -213,16 +219,16 @@ public:
     /// those behind it are not applied.
     template <class Clock>
     void run(machine_turn& t, Clock& clock) {
-        auto const before = taken_ = t.applied;
+        if (!std::exchange(t.is_suspended, false)) begun_at_ = taken_ = t.applied;
         bool const is_reset = t.is_reset_next;
-        auto thrown =
-            call_machine([&] { return last_words(t, taken_); }, [&] { apply_all(t, clock); });
+        auto thrown = apply_due(t, clock);
+        if (t.is_suspended) return;
         if constexpr (time::is_timed)
             if (!thrown && t.time)
                 thrown = call_machine([] { return "was asked for its next deadline"; },
                                       [&] { t.time->machine = time::status(machine_); });
         if constexpr (durable_machine<Machine>)
-            if (!thrown && !t.bad && before < taken_)
+            if (!thrown && !t.bad && begun_at_ < taken_)
                 thrown =
                     commit_machine(machine_, {store_, {taken_term_, taken_}}, t.past.payload_bytes);
         if (thrown) {
@@ -258,7 +264,9 @@ public:
     /// Throws if that fails, and the machine must not be used then.
     void reload(std::uint32_t level) {
         level = usable_level(level, level_at_first<Machine>(), innermost<Machine>::wrappers);
-        machines::reload(machine_, [&](reader& in) {
+        constexpr bool is_canonical =
+            machines::saves_canonically<machines::declared_machine<inner>>;
+        machines::reload(machine_, is_canonical, [&](reader& in) {
             if (fresh_.renew) fresh_.renew(fresh_.self, machine_);
             if (auto const bad = load_machine(machine_, in, snapshot_version_at<Machine>(level)))
                 boost::throw_exception(std::runtime_error{bad.text});
@@ -269,7 +277,7 @@ public:
     /// Of the commands of the last turn, if it has callers; a `void` result is a `no_result`. Valid
     /// until `forget_results`.
     turn_results results() {
-        return {{indices_.data(), indices_.size()},
+        return {{indices_.data(), std::min(indices_.size(), results_.size())},
                 reinterpret_cast<std::byte*>(results_.data()),
                 sizeof(*results_.data()),
                 [](writer& out, void const* given) {
@@ -296,12 +304,46 @@ private:
     using result = typename Machine::result;
     using time = timing::access<Machine>;
     static constexpr bool returns = !std::is_void_v<result>;
-    static constexpr bool takes_batches = batching_machine<Machine>;
+    static constexpr bool defers = machines::applies_in_two_steps<Machine>;
+    static constexpr bool takes_batches = defers || batching_machine<Machine>;
     using inner = typename innermost<Machine>::type;
     static constexpr bool may_reset =
         machines::is_adapted<inner> && requires { requires inner::resets_state; };
     static constexpr std::uint32_t steps_max = 16;
     static constexpr std::size_t kept_max = 64U << 10U;  ///< bytes of a command
+
+    template <class Clock>
+    failure apply_due(machine_turn& t, Clock& clock) {
+        auto const doing = [&] { return last_words(t, taken_); };
+        auto const begin = [&] { return call_machine(doing, [&] { apply_all(t, clock); }); };
+        if constexpr (!defers) return begin();
+        else
+            for (auto bad = batch_.empty() ? begin() : failure{};; bad = begin()) {
+                if (bad || batch_.empty()) return bad;
+                t.is_suspended = t.may_suspend && !t.pending->is_finished();
+                if (t.is_suspended) return {};
+                if ((bad = std::exchange(t.pending, {})->wait()))
+                    return {errc::machine_failed,
+                            codecs::concat(
+                                {"the state machine failed while it ", doing(), ": ", bad.text})};
+                if ((bad = call_machine(doing, [&] { take_results(t); }))) return bad;
+                if (t.bad || t.save_at <= t.past.payload_bytes || t.until <= clock.now()) return {};
+            }
+    }
+    void take_results(machine_turn& t) {
+        for (std::size_t i = 0; i != batch_.size(); ++i)
+            if constexpr (returns) results_.push_back(machine_.take_result(i));
+            else static_cast<void>(machine_.take_result(i)), results_.push_back({});
+        batch_.clear();
+        count_taken(t);
+    }
+    /// Whether a deferred batch must end before the machine gets this entry.
+    bool ends_batch(entry_view const& e) const {
+        if (e.header.kind != entry_kind::command || batch_.size() == Machine::batch_max)
+            return true;
+        if constexpr (time::is_timed) return time::read_stamp(e.payload).has_value();
+        else return false;
+    }
 
     /// A machine that takes batches gets all that is due as one, however long that takes.
     template <class Clock>
@@ -312,6 +354,8 @@ private:
             for_each_entry(run, [&](entry_view const& e) {
                 if (is_over || t.bad || e.header.index != next(taken_) || t.last < e.header.index)
                     return;
+                if constexpr (defers)
+                    if ((is_over = !batch_.empty() && ends_batch(e))) return;
                 if constexpr (may_reset)
                     if (t.isolates_resets && resets_state(e, t.past.era.level)) {
                         is_over = true;
@@ -357,7 +401,7 @@ private:
                 return;
             }
             t.past.pass(e.payload);
-            entry_place const at{t.past.era.cluster, e.header.id()};
+            auto const at = taken_place(t);
             if constexpr (takes_batches && time::is_timed)
                 if (time::read_stamp(e.payload)) return take_stamp(e, at, t);
             if constexpr (takes_batches) batch_.push_back(std::move(next_));
@@ -378,11 +422,18 @@ private:
         static_cast<void>(apply(at));
         taken_bytes_ += e.header.encoded_size();
     }
+    entry_place taken_place(machine_turn const& t) const {
+        return {t.past.era.cluster, {taken_term_, taken_}};
+    }
     decltype(auto) apply(entry_place const& at) {
         return machines::apply(machine_, std::move(next_), at);
     }
     void apply_batch(machine_turn& t) {
-        if constexpr (takes_batches) {
+        if constexpr (defers) {
+            if (batch_.empty()) return count_taken(t);
+            t.pending = machines::apply_signal::make();
+            machine_.begin_apply({batch_.data(), batch_.size()}, taken_place(t), t.pending);
+        } else if constexpr (takes_batches) {
             if (!batch_.empty()) {
                 results_.resize(indices_.size());
                 std::span const commands{batch_.data(), batch_.size()};
@@ -403,6 +454,7 @@ private:
     Machine machine_;
     renewer fresh_;
     incarnation store_;
+    log_index begun_at_;             ///< what was applied before this turn
     log_index taken_;                ///< the machine has got the log up to here, or soon will
     term taken_term_;                ///< of that entry; none before the first one
     std::uint64_t taken_bytes_ = 0;  ///< of entries that do not count as applied yet

@@ -13,14 +13,19 @@
 #include <quorate/driver/machine/applier.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/machine/state_summary.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/machines/adapted.hpp>
+#include <quorate/machines/shared_state.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <type_traits>
 #include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::driver {
 
@@ -54,22 +59,49 @@ private:
     std::unique_ptr<Machine> origin_;  // never at work, so any thread may ask it for another one
 };
 
+/// The factory of a machine that loads in place.
+struct no_factory {};
+
 /// A machine at work; beside it what is saved of it, and the machine that a snapshot is loaded
 /// into. The two of them are touched where blocking jobs run.
 template <class Machine, class Factory>
 class machine_room {
+    static constexpr bool is_in_place = in_place_machine<Machine>;
+    using own = machines::unwrapped_type<Machine>;
+
 public:
     /// If the factory's machines lack the settings of this one, an upgrade does not replace it.
     machine_room(Machine m, Factory factory, bool loses_settings = false)
         : factory_(std::move(factory)),
-          at_work_{std::move(m), {this, loses_settings ? nullptr : &renew_in_place}} {}
+          at_work_{std::move(m),
+                   {this, loses_settings || is_in_place ? nullptr : &renew_in_place}} {}
 
     applier<Machine>& at_work() { return at_work_; }
     /// The node has this store. Gives of what the machine has the state, if it keeps that itself.
     machine_position open(incarnation store) {
         at_work_.belongs_to(store);
-        if constexpr (durable_machine<Machine>) return at_work_.machine().position();
-        else return {};
+        if constexpr (durable_machine<Machine>) {
+            if (!found_) found_ = at_work_.machine().position();
+            return *found_;
+        } else return {};
+    }
+    /// Nothing for a machine whose store the program may be using on another thread, and for the
+    /// simulator's.
+    std::optional<state_summary> summary() {
+        if constexpr (machines::may_share_state<own> || machines::embeds_machine<own>) return {};
+        else return driver::summary_of(at_work_.machine());
+    }
+    /// Whether the machine holds something that a fresh one would not.
+    bool has_data() {
+        auto const& machine = at_work_.machine();
+        if constexpr (tells_of_data<own>) return machines::unwrapped(machine).has_data();
+        else if constexpr (is_in_place) return driver::summary_of(machine).bytes != 0;
+        else return driver::summary_of(machine) != driver::summary_of(*make());
+    }
+    std::uint64_t state_digest() {
+        if constexpr (machines::has_state_digest<own>)
+            return machines::unwrapped(at_work_.machine()).state_digest();
+        else return 0;
     }
     /// What made that state; 0: it is not known.
     std::uint64_t payload_bytes() {
@@ -98,11 +130,12 @@ public:
         if (auto f =
                 call_machine([] { return "was constructed for a snapshot"; }, [&] { renew(); }))
             return f;
-        return load_machine(*beside_, in, version);
+        return load_machine(loaded(), in, version);
     }
     /// Loads into a temporary machine. It may run beside all other calls. Fails with
     /// `cancelled` if the factory throws, which says nothing about the snapshot.
     failure try_load(reader& in, std::uint32_t version) {
+        if (is_in_place) return {errc::cancelled, {}};
         std::unique_ptr<Machine> fresh;
         if (auto f = call_machine([] { return "was constructed"; }, [&] { fresh = make(); }))
             return {errc::cancelled, std::move(f.text)};
@@ -113,32 +146,38 @@ public:
         return call_machine([] { return "was upgraded, saved and loaded again"; },
                             [&] {
                                 at_work_.raise_level(from, to);
-                                if constexpr (!durable_machine<Machine>) at_work_.reload(to);
+                                if constexpr (!durable_machine<Machine> && !is_in_place)
+                                    at_work_.reload(to);
                             });
     }
     /// All that was loaded is right. Only now may a machine keep it: a start would else go on with
     /// a state that was refused.
     failure keep_loaded([[maybe_unused]] log_id at, [[maybe_unused]] std::uint64_t payload_bytes) {
         if constexpr (durable_machine<Machine>)
-            return commit_machine(*beside_, {at_work_.store(), at}, payload_bytes);
+            return commit_machine(loaded(), {at_work_.store(), at}, payload_bytes);
         return {};
     }
     /// An empty machine stands beside the one at work.
     void renew() { beside_ = make(); }
     /// The loaded machine goes to work. The other one stands beside it now, until `discard`: to
     /// destroy a large state takes long.
-    void replace() { std::swap(at_work_.machine(), *beside_); }
+    void replace() {
+        if constexpr (!is_in_place) std::swap(at_work_.machine(), *beside_);
+    }
     void discard() { beside_.reset(); }
     void use_level(std::uint32_t level) { driver::use_level(at_work_.machine(), level); }
 
 private:
+    Machine& loaded() { return is_in_place ? at_work_.machine() : *beside_; }
+    /// Null if the machine loads in place: a second one would share its store.
     std::unique_ptr<Machine> make() {
         std::lock_guard const lock{factory_guard_};
-        return std::unique_ptr<Machine>{new Machine(factory_())};
+        if constexpr (is_in_place) return nullptr;
+        else return std::unique_ptr<Machine>{new Machine(factory_())};
     }
     /// The old machine is destroyed at once, so that there are never two states in memory.
     static void renew_in_place(void* room, Machine& machine) {
-        std::swap(machine, *static_cast<machine_room*>(room)->make());
+        if (auto const fresh = static_cast<machine_room*>(room)->make()) std::swap(machine, *fresh);
     }
 
     std::mutex factory_guard_;  ///< a save, a transfer and an upgrade may each need a machine
@@ -146,6 +185,9 @@ private:
     applier<Machine> at_work_;
     frozen_state<Machine> frozen_;
     std::unique_ptr<Machine> beside_;
+    [[no_unique_address]] std::conditional_t<durable_machine<Machine>,
+                                             std::optional<machine_position>, no_result>
+        found_;
 };
 
 /// A clock whose type only the engine knows.
@@ -163,7 +205,9 @@ public:
     /// `has_settings`: the user has constructed this machine, so it may differ from a default one.
     template <class Machine>
     static hosted_machine host(Machine machine, bool has_settings = false) {
-        if constexpr (machines::plain_machine<Machine>) {
+        if constexpr (machines::plain_machine<Machine> && in_place_machine<Machine>) {
+            return host_with(std::move(machine), no_factory{});
+        } else if constexpr (machines::plain_machine<Machine>) {
             renewing_factory<Machine> factory{machine};
             bool const loses_settings = has_settings && !machines::renewal<Machine>::keeps_settings;
             auto hosted = host_with(std::move(machine), std::move(factory), loses_settings);
@@ -174,7 +218,7 @@ public:
     /// Two durable machines must not share their storage, so only the first is from the factory.
     template <class Machine, class Factory>
     static hosted_machine host_from(Factory factory) {
-        if constexpr (durable_machine<Machine>) return host(factory());
+        if constexpr (durable_machine<Machine> || in_place_machine<Machine>) return host(factory());
         else if constexpr (!machines::plain_machine<Machine>)
             return host_from<adapted<Machine>>(
                 [make = std::move(factory)]() mutable { return adapted<Machine>{make()}; });
@@ -207,7 +251,10 @@ public:
             .replace = nothing,
             .discard = nothing,
             .use_level = [](void*, std::uint32_t) {},
-            .sync_commits = nullptr};
+            .sync_commits = nullptr,
+            .summary = [](void*) { return std::optional<state_summary>{}; },
+            .has_data = [](void*) { return false; },
+            .state_digest = nullptr};
         call_ = &table;
         loses_settings_ = false;
     }
@@ -233,6 +280,33 @@ public:
     /// What `open` found.
     machine_position const& position() const { return position_; }
     std::uint64_t payload_bytes() const { return payload_bytes_; }
+    /// Nothing if it is unknown, also because `save` throws.
+    std::optional<state_summary> summary() {
+        std::optional<state_summary> found;
+        static_cast<void>(
+            call_machine([] { return ""; }, [&] { found = call_->summary(room_.get()); }));
+        return found;
+    }
+    failure find_data(bool& has_data) {
+        return call_machine([] { return "was examined for existing data"; },
+                            [&] { has_data = call_->has_data(room_.get()); });
+    }
+    /// Refuses a machine for the tool `call` if that could overwrite a real store.
+    failure check_is_scratch(char const* call) {
+        bool has_data = false;
+        auto bad = traits().loads_in_place ? find_data(has_data) : failure{};
+        if (bad || !has_data) return bad;
+        return {errc::option_invalid,
+                codecs::concat({call,
+                                ": the state machine loads in place, and its store has data; give "
+                                "it an empty scratch store"})};
+    }
+    /// Leaves `digest` as it is if the machine has none.
+    failure state_digest(std::uint64_t& digest) {
+        if (!traits().has_digest) return {};
+        return call_machine([] { return "computed its state_digest"; },
+                            [&] { digest = call_->state_digest(room_.get()); });
+    }
     failure freeze() {
         return call_machine([] { return "copied its state for a snapshot (freeze)"; },
                             [&] { call_->freeze(room_.get()); });
@@ -266,7 +340,17 @@ public:
     void replace() { call_->replace(room_.get()); }
     void discard() { call_->discard(room_.get()); }
     /// The machine begins behind a configuration of this level.
-    void use_level(std::uint32_t level) { call_->use_level(room_.get(), traits().usable(level)); }
+    void use_level(std::uint32_t level) {
+        postponed_level_.reset();
+        call_->use_level(room_.get(), traits().usable(level));
+    }
+    /// The same in two steps, of which only the second calls the machine.
+    void postpone_level(std::uint32_t level) { postponed_level_ = level; }
+    failure use_postponed_level() {
+        if (!postponed_level_) return {};
+        return call_machine([] { return "was told the cluster's level"; },
+                            [&] { use_level(*postponed_level_); });
+    }
 
 private:
     struct functions {
@@ -290,6 +374,9 @@ private:
         void (*discard)(void*);
         void (*use_level)(void*, std::uint32_t);
         std::uint64_t (*sync_commits)(void*);
+        std::optional<state_summary> (*summary)(void*);
+        bool (*has_data)(void*);
+        std::uint64_t (*state_digest)(void*);
     };
     hosted_machine(void* room, functions const& table)
         : room_{room, table.destroy}, call_{&table}, has_database_{table.traits.is_durable} {}
@@ -328,7 +415,10 @@ private:
             .discard = [](void* r) { static_cast<room*>(r)->discard(); },
             .use_level = [](void* r,
                             std::uint32_t level) { static_cast<room*>(r)->use_level(level); },
-            .sync_commits = room::sync_function()};
+            .sync_commits = room::sync_function(),
+            .summary = [](void* r) { return static_cast<room*>(r)->summary(); },
+            .has_data = [](void* r) { return static_cast<room*>(r)->has_data(); },
+            .state_digest = [](void* r) { return static_cast<room*>(r)->state_digest(); }};
         return hosted_machine{new room{std::move(machine), std::move(factory), loses_settings},
                               table};
     }
@@ -337,10 +427,13 @@ private:
     functions const* call_;
     machine_position position_;
     std::uint64_t payload_bytes_ = 0;
+    std::optional<std::uint32_t> postponed_level_;
     bool loses_settings_ = false;
     bool has_database_;
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

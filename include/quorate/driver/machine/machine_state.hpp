@@ -63,11 +63,7 @@ failure commit_machine(Machine& machine, machine_position const& to, std::uint64
         [&] {
             return codecs::concat({"committed its state at index ", to.at.index.value});
         },
-        [&] {
-            if constexpr (requires { machine.commit(to, payload_bytes); })
-                machine.commit(to, payload_bytes);
-            else machine.commit(to);
-        });
+        [&] { machines::commit(machine, to, payload_bytes); });
 }
 
 /// The machine may use what this level has from now on; see state_machine.hpp.
@@ -99,7 +95,9 @@ failure save_machine(Saved const& machine, writer& out) {
 
 /// Whether a machine reads states of other versions than its own.
 template <class Machine>
-concept loads_older = requires(Machine& fresh, reader& in, std::uint32_t v) { fresh.load(in, v); };
+concept loads_older = requires(Machine& fresh, reader& in, std::uint32_t v) {
+    fresh.load(in, v);
+} || (machines::saves_files<Machine> && machines::folder_state<Machine>::takes_version);
 
 [[gnu::cold]] inline failure unknown_state_version(std::uint32_t version, std::uint32_t newest,
                                                    unsigned release) {

@@ -120,8 +120,16 @@ struct machine_traits {
     codecs::command_outlines* outlines;
     /// Null unless the state is saved automatically.
     codecs::outline const* state;
-    /// See driver::check_state_version. Null if `state` is.
+    /// See driver::check_state_version. Null unless there is `state`, or it loads in place.
     failure (*check_state_version)(std::uint32_t version);
+    std::uint32_t own_version;  ///< see `state_summary::version`
+    bool loads_in_place;        ///< see `in_place_machine`
+    bool should_load_in_place;  ///< see machines::should_load_in_place
+    bool defers;                ///< see `deferring_machine`
+    bool has_digest;            ///< `state_digest`
+    bool is_canonical;          ///< equal states are saved as equal bytes
+
+    bool is_comparable() const { return has_digest || is_canonical; }
 
     /// The highest level that this program asks for, apart from zones.
     std::uint32_t level_known() const {
@@ -251,7 +259,7 @@ concept declares_trial_load = requires { Own::trial_load_bytes; };
 
 template <class Machine, class Own>
 constexpr bool allows_trial_load() {
-    if constexpr (durable_machine<Machine>) return false;
+    if constexpr (durable_machine<Machine> || in_place_machine<Own>) return false;
     else if constexpr (declares_trial_load<Own>) return Own::trial_load_bytes != 0;
     else return !machines::may_share_state<Own>;
 }
@@ -293,13 +301,26 @@ constexpr machine_traits traits_of() {
     traits.snapshot_version = snapshot_version_at<Machine>;
     traits.freezes = freezable_machine<Machine>;
     traits.is_durable = durable_machine<Machine>;
-    traits.prefers_large_turns = durable_machine<Machine> || batching_machine<Machine>;
+    traits.prefers_large_turns =
+        durable_machine<Machine> || batching_machine<Machine> || deferring_machine<own>;
     traits.has_markers = machines::has_markers<typename own::command>;
     traits.allows_trial_load = allows_trial_load<Machine, own>();
     traits.trial_load_bytes = trial_load_bytes<Machine, own>();
     if constexpr (codable<command>) traits.outlines = &outlines_of<own>;
     traits.state = state_outline<Machine>();
-    if constexpr (has_state_outline<own>) traits.check_state_version = check_state_version<Machine>;
+    static_assert(
+        in_place_machine<Machine> == in_place_machine<own> &&
+            (!deferring_machine<own> || machines::applies_in_two_steps<Machine>),
+        "state_machine: only sessions<> can wrap a machine that loads in place or takes a "
+        "turn_done");
+    traits.own_version = machines::version_of<machines::unwrapped_type<Machine>>();
+    traits.loads_in_place = in_place_machine<own>;
+    traits.should_load_in_place = machines::should_load_in_place<own>;
+    traits.defers = machines::applies_in_two_steps<Machine>;
+    traits.has_digest = machines::has_state_digest<machines::unwrapped_type<Machine>>;
+    traits.is_canonical = machines::saves_canonically<own>;
+    if constexpr (has_state_outline<own> || in_place_machine<own>)
+        traits.check_state_version = check_state_version<Machine>;
     traits.judge = check_forwarded<Machine>;
     traits.frees_space = check_freeing<Machine>;
     traits.decodes = [](bytes_view bytes) {

@@ -12,11 +12,15 @@
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/message.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
 #include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::driver {
 
@@ -70,6 +74,10 @@ public:
             return;
         }
         failed_ = guarded("the snapshot store", [&] {
+            if (uses_machine()) {
+                if (auto f = machine.use_postponed_level()) return f;
+                if (auto f = machine.state_digest(digest_)) return f;
+            }
             if (job_ == job::freeze) return machine.freeze();
             return job_ == job::save ? save(machine) : finish(machine);
         });
@@ -96,7 +104,13 @@ public:
     // What was made:
 
     snapshot_id const& made() const { return made_; }
-    std::uint32_t version() const { return head_.version; }
+    snapshot_head const& head() const { return head_; }
+    /// What other members compare. Only digests that were computed in one way have one version.
+    messages::state_report report(machine_traits const& machine) const {
+        if (machine.has_digest) return {made_.at.index, ~head_.version, digest_};
+        return {made_.at.index, head_.version * 31 + head_.chunk_bytes,
+                (std::uint64_t{made_.digest.checksum} << 32U) ^ made_.digest.bytes};
+    }
     instant since() const { return since_; }
     failure take_failure() { return std::exchange(failed_, {}); }
     /// The snapshot before this one, and why it cannot be read; no failure if it can.
@@ -150,13 +164,9 @@ private:
     /// The log is going to be cut behind the snapshot before this one, in case that this one turns
     /// out to be damaged. So that one must be whole (rule: damaged-snapshot-is-replaced).
     failure read_before() {
-        typename store_type::source from;
-        auto bad = shelf_.use([&](store_type& s) { return s.pin(before_, from); });
-        for (std::uint32_t n = 0; !bad && n < before_.digest.chunks && !saving_.must_end; ++n) {
-            snapshot_chunk c;
-            bad = from.read(n, c);
-        }
-        return bad;
+        if (saving_.must_end) return {};
+        auto bad = shelf_.verify(before_, saving_, false);
+        return saving_.must_end ? failure{} : bad;
     }
 
     snapshot_shelf<Policies>& shelf_;
@@ -169,11 +179,14 @@ private:
     snapshot_head head_;
     std::optional<draft> draft_;  ///< from `save` until `finish`
     snapshot_id made_;
+    std::uint64_t digest_ = 0;  ///< the machine's own
     failure failed_;
     snapshot_id before_;
     failure damage_;
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

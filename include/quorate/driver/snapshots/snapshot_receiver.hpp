@@ -265,6 +265,8 @@ private:
     /// last byte and its installation.
     failure open(transfer& t, hosted_machine const& machine) {
         if (auto f = check_state_types(machine.traits(), *t.head)) return f;
+        if (machine.traits().loads_in_place)
+            if (auto f = machine.traits().check_state_version(t.head->version)) return f;
         auto const whole = shelf_.use([](store_type& s) { return s.list(); });
         t.is_whole = std::ranges::find(whole, t.stored) != whole.end();
         return t.is_whole ? failure{} : shelf_.receive(*t.head, t.stored, t.draft);
@@ -279,7 +281,10 @@ private:
         if (!t.is_whole)
             if (auto f = shelf_.use([&](store_type& s) { return s.finish(t.draft).second; }))
                 return f;
-        auto bad = shelf_.load(t.stored, machine, loading_);
+        // A machine that loads in place does so after the installation. New chunks are verified.
+        auto bad = !machine.traits().loads_in_place ? shelf_.load(t.stored, machine, loading_)
+                   : t.is_whole                     ? shelf_.verify(t.stored, loading_, true)
+                                                    : failure{};
         // One that was here before and is damaged would be found again. It must come anew.
         if (bad.code == errc::store_corrupt)
             static_cast<void>(shelf_.use([&](store_type& s) { return s.remove(t.stored); }));

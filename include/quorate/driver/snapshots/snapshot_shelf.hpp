@@ -63,7 +63,7 @@ public:
     /// If the log has lost entries, a snapshot beyond its end is worth more than what is left of
     /// it. Then, or if there is no snapshot that it needs, `anew` says how it can go on.
     [[gnu::cold]] failure restore(recovered_log& log, hosted_machine& machine,
-                                  work_progress& progress) {
+                                  work_progress& progress, bool replace_data = false) {
         start_.get_or_make();
         auto [found, bad] = store_.open();
         if (bad) return std::move(bad);
@@ -78,7 +78,8 @@ public:
         if (log.joined != in_repair) std::erase_if(usable, is_beyond);
         else std::erase_if(usable, [&](auto const& id) { return id.at.index < log.base.index; });
         if (auto f = machine.open(log.identity.store)) return f;
-        auto const& own = machine.position();
+        auto own = machine.position();
+        if (replace_data && own.store != log.identity.store) own = {};
         bool has_lost = false;
         if (own.at.index) {
             if (own.store != log.identity.store) return foreign(own, log);
@@ -90,10 +91,9 @@ public:
             auto const all = store_.list();
             auto const received = std::ranges::find(all, own.at, &snapshot_id::at);
             bool const is_ahead = log.joined != in_repair && log.base.index < own.at.index;
-            if constexpr (queues_snapshot_jobs<Policies>)
-                if (machine.syncs() && is_ahead && received != all.end() && usable.empty() &&
-                    log.base.index)
-                    return resume(*received, log);
+            if (machine.syncs() && is_ahead && received != all.end() && usable.empty() &&
+                log.base.index)
+                return resume(*received, log);
             add(log.note,
                 codecs::concat({"the state machine is at entry ", own.at.index.value,
                                 ", which the log does not have, so its state is rebuilt"}));
@@ -170,6 +170,25 @@ public:
         }
         return driver::load(machine, from, progress);
     }
+    /// Reads the whole snapshot, and fails if it is damaged, or if `progress` must end.
+    failure verify(snapshot_id const& id, work_progress& progress, bool counts_bytes) {
+        typename store_type::source from;
+        auto bad = use([&](store_type& s) { return s.pin(id, from); });
+        for (std::uint32_t n = 0; !bad && n < id.digest.chunks; ++n) {
+            snapshot_chunk c;
+            bad = from.read(n, c);
+            if (!bad) bad = progress.pass(counts_bytes ? c.bytes.size() : 0);
+        }
+        return bad;
+    }
+    /// Removes the snapshot of an import that a crash has interrupted. Another one may have the
+    /// same entry and other contents (rule: imports-precede-the-log).
+    [[gnu::cold]] failure remove_imports() {
+        for (auto const& id : store_.list())
+            if (id.at.index == log_index{1})
+                if (auto f = store_.remove(id)) return f;
+        return {};
+    }
 
     /// Begins to receive a snapshot, or goes on with it. What was received of others goes: perhaps
     /// nobody will ever ask for it again, and so it would fill the disk.
@@ -241,7 +260,8 @@ private:
             auto const id = usable.back();
             usable.pop_back();
             progress.of += id.digest.bytes;
-            auto const why = load(id, machine, progress, &log);
+            auto why = machine.traits().loads_in_place ? verify(id, progress, false) : failure{};
+            if (!why) why = load(id, machine, progress, &log);
             if (why.code == errc::wrong_policies) return why;
             if (why && (why.code == errc::store_shortage || progress.must_end)) return why;
             bool const misread =
@@ -308,11 +328,13 @@ private:
     /// What an old store acknowledged is not known here, so its state is not used
     /// (rule: node-is-its-store).
     static failure foreign(machine_position const& own, recovered_log const& log) {
-        return {errc::store_foreign,
-                codecs::concat(
-                    {"the state machine's data belongs to store ", to_text(own.store),
-                     ", but this node's log belongs to store ", to_text(log.identity.store),
-                     "; if the log was lost or deleted, delete the state machine's data too"})};
+        return {
+            errc::store_foreign,
+            codecs::concat(
+                {"the state machine's data belongs to store ", to_text(own.store),
+                 ", but this node's log belongs to store ", to_text(log.identity.store),
+                 "; if the log was lost or deleted, delete the state machine's data too",
+                 queues_snapshot_jobs<Policies> ? "" : ", or set replace_data (--replace-data)"})};
     }
     /// Removes the parts of which this holds. One that cannot be removed now is tried again.
     template <class Condition>

@@ -14,6 +14,7 @@
 #include <quorate/core/stall.hpp>
 #include <quorate/driver/announcer.hpp>
 #include <quorate/driver/blocking_job.hpp>
+#include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
@@ -59,7 +60,7 @@ template <class Policies, class Network>
 class snapshots {
     using pump_type = pump<Policies, Network>;
     using announcer_type = announcer<typename Policies::observer>;
-    /// Only the engine of a host has the code for `database_`.
+    /// The engine of a host has no code for imports and for loads in place.
     static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
 
 public:
@@ -75,18 +76,19 @@ public:
           schedule_{options.witness ? options.snapshot_log_bytes / 32 + 1
                                     : options.snapshot_log_bytes},
           receiver_{shelf_, options.witness} {
-        if constexpr (is_hosted)
-            if (machine.hosted().syncs()) {
-                database_.get_or_make(options.snapshot_log_bytes);
-                schedule_ = snapshot_schedule{std::uint64_t{1} << 60U};  // only on request
-            }
+        if ((is_hosted || options.snapshots_on_demand) && machine.hosted().syncs()) {
+            database_.get_or_make(options.snapshot_log_bytes);
+            schedule_ = snapshot_schedule{std::uint64_t{1} << 60U};  // only on request
+        }
     }
 
     /// Loads the machine, behind the opening of the log and where that runs.
     failure restore(recovered_log& log) {
         auto& progress = says_.board().opening();
-        return guarded("the snapshot store",
-                       [&] { return shelf_.restore(log, machine_.hosted(), progress); });
+        return guarded("the snapshot store", [&] {
+            auto bad = shelf_.restore(log, machine_.hosted(), progress, options_.replace_data);
+            return bad || !was_cut_off(log) ? bad : shelf_.remove_imports();
+        });
     }
     /// See snapshot_shelf.
     std::optional<log_base> const& anew() const { return shelf_.anew(); }
@@ -121,6 +123,45 @@ public:
             core.resume_installation(what, std::move(there), effects);
         });
     }
+
+    /// Whether states would be compared, if the machine had kept its `payload_bytes`.
+    bool has_lost_count() const {
+        return is_comparable() && shelf_.held() && payload_bytes() == 0 &&
+               machine_.past().era.level != 0;
+    }
+
+    // ---- a new cluster's first snapshot (rule: imports-precede-the-log)
+
+    /// Saves the machine as the state after the first entry, which has this configuration.
+    [[gnu::cold]] void begin_import(log_id first, shared_bytes const& configuration,
+                                    cluster_id cluster) {
+        log_past past;
+        past.pass_configuration(configuration.view());
+        machine_.start_at({}, past);
+        is_importing_ = true;
+        begin_saving({first, {{first, configuration}}}, cluster);
+    }
+    bool is_importing() const { return !is_hosted && is_importing_; }
+    bool has_imported() const { return is_importing() && is_at_work() && !is_saving(); }
+    /// Precondition: `has_imported()`.
+    [[gnu::cold]] void bootstrap_from_import() {
+        assert(has_imported());
+        is_importing_ = false;
+        failure bad;
+        auto first =
+            decode_configurations<rules_of<Policies>>(maker_->head().base.configurations, bad);
+        if (bad) return pump_.fail(std::move(bad));
+        auto const& made = maker_->made();
+        machine_.start_at(made.at.index, machine_.past());
+        machine_.await_state(false);
+        schedule_.begin(made, {});
+        pump_.step([&](auto& core, auto& effects) {
+            core.bootstrap(std::move(first.back().value), pump_.now(), effects, made);
+        });
+    }
+
+    /// How far the state of the machine has really come.
+    log_index applied() const { return is_loading() ? load_->applied : machine_.applied(); }
 
     // ---- callers
 
@@ -164,14 +205,12 @@ public:
     // ---- when space is short
 
     void compact_early(compaction_need need) {
-        if constexpr (is_hosted)
-            if (database_) return database_->schedule.ask(need);
+        if (database_) return database_->schedule.ask(need);
         early_.ask(need);
     }
     /// Call it before `settle` if the log has a limit.
     void bound_log(log_quota log) {
-        if constexpr (is_hosted)
-            if (database_) return database_->schedule.set_log(log);
+        if (database_) return database_->schedule.set_log(log);
         schedule_.bound_log(log.limit);
         if (!is_at_work() || !log.is_nearly_reached()) return;
         // While the machine lags, each snapshot would delay it and free next to nothing.
@@ -227,10 +266,8 @@ public:
         if (is_held) cut_log();
         schedule_.applied(machine_.applied(), raft.last_index());
         if (sender_) sender_->expire(pump_.now());
-        if constexpr (is_hosted) {
-            drop_outdated_fetch();
-            if (database_) settle_database();
-        }
+        if (is_hosted || database_) drop_outdated_fetch();
+        if (database_) settle_database();
         replace_untyped_snapshot();
         pass_missed_point();
         take_early_step();
@@ -247,10 +284,9 @@ public:
         if (which == lane::fetch) return receiver_.begin(kept());
         if (which == lane::send) return sender_ && sender_->begin(pump_.now());
         if (which == lane::lend) return lender_ && lender_->begin(schedule_.newest());
-        if constexpr (is_hosted) {
-            if (is_syncing()) return false;
-            if (database_ && begin_sync()) return true;
-        }
+        if (is_loading()) return begin_load();
+        if (is_syncing()) return false;
+        if (database_ && begin_sync()) return true;
         // On a slow disk the old ones would come to be many otherwise.
         if (!is_saving() && is_due() && receiver_.is_tidy(kept())) begin_snapshot();
         return maker_ && maker_->start_job();
@@ -273,18 +309,17 @@ public:
         return which == lane::fetch ? &receiver_.progress() : nullptr;
     }
     void run(lane which) {
-        if constexpr (is_hosted) {
-            set_queued(which, false);
-            if (which == lane::save && is_syncing()) return run_sync();
-        }
+        if constexpr (is_hosted) set_queued(which, false);
+        if (which == lane::save && is_loading()) return run_load();
+        if (which == lane::save && is_syncing()) return run_sync();
         if (which == lane::save) maker_->run(machine_.hosted());
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
         else if (which == lane::send) sender_->run();
         else lender_->run();
     }
     void end(lane which) {
-        if constexpr (is_hosted)
-            if (which == lane::save && is_syncing()) return end_sync();
+        if (which == lane::save && is_loading()) return end_load();
+        if (which == lane::save && is_syncing()) return end_sync();
         if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
         if (which == lane::fetch) {
             auto const bad = receiver_.end();
@@ -301,11 +336,14 @@ public:
         if (sender_->queue().places().empty()) receiver_.tidy();
         lose(sender_->take_failure());
     }
+    /// Whether the job that has just begun in the lane `save` needs the machine for itself.
+    bool uses_machine() const { return is_loading() || (maker_ && maker_->uses_machine()); }
     bool is_saving() const { return maker_ && maker_->is_busy(); }
     /// Is a job under way, in any lane?
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
-               (sender_ && sender_->is_busy()) || (lender_ && lender_->is_busy()) || is_syncing();
+               (sender_ && sender_->is_busy()) || (lender_ && lender_->is_busy()) || is_syncing() ||
+               (is_loading() && load_->runs);
     }
     instant deadline() const {
         auto at = sender_ ? sender_->deadline() : instant::max();
@@ -317,11 +355,10 @@ public:
             if (early_.is_asked() && pump_.now() < retry_at) at = std::min(at, retry_at);
             at = std::min(at, early_.deadline(pump_.now()));
         }
-        if constexpr (is_hosted)
-            if (database_)
-                for (instant const due :
-                     {database_->snapshot_until, database_->removal_at, failure_expiry()})
-                    if (pump_.now() < due) at = std::min(at, due);
+        if (database_)
+            for (instant const due :
+                 {database_->snapshot_until, database_->removal_at, failure_expiry()})
+                if (pump_.now() < due) at = std::min(at, due);
         return at;
     }
     void release_memory() {
@@ -366,6 +403,7 @@ private:
             return;
         machine_.pass_point();
     }
+    bool is_comparable() const { return machine_.traits().is_comparable() && !database_; }
     /// Equal logs must give equal states (rule: states-are-compared).
     void compare(node_id who, messages::state_report const& what) {
         auto const text = states_.add(who, what);
@@ -377,10 +415,9 @@ private:
     /// None as long as the disk may still hold a log that needs an older snapshot: the newest one
     /// took the place of that log, and this is not durable yet.
     kept_snapshots kept() const {
-        if constexpr (is_hosted)
-            // The snapshot that is being saved may be of the very entry that was synced.
-            if (database_ && !schedule_.newest().at.index)
-                return {{is_saving() ? log_id{} : database_->schedule.synced(), {}}, {}};
+        // The snapshot that is being saved may be of the very entry that was synced.
+        if (database_ && !schedule_.newest().at.index)
+            return {{is_saving() ? log_id{} : database_->schedule.synced(), {}}, {}};
         bool const is_stored = schedule_.newest().at.index <= pump_.raft()->stable_index();
         return is_stored ? kept_snapshots{schedule_.newest(), schedule_.older()} : kept_snapshots{};
     }
@@ -412,6 +449,11 @@ private:
             for (auto const& p : sender_->queue().places())
                 now.sends.push_back(
                     {p.who.id, p.sent, p.what.digest.bytes, !sender_->queue().has_turn(p.who)});
+        if (!machine_.is_busy() && machine_.applied() && !options_.witness) {
+            bool const not_compared = !is_comparable() || machine_.past().payload_bytes == 0;
+            if (not_compared != says_.board().now().not_compared)
+                says_.board().set(&node_status::not_compared, not_compared);
+        }
         if (now != shown()) says_.board().set(&node_status::snapshots, std::move(now));
     }
     /// `what`: what was tried in vain.
@@ -434,15 +476,18 @@ private:
         if (machine_.is_busy() || raft.stable_index() < at) return;
         if (schedule_.begun(machine_.applied_bytes())) callers_.on_begun();
         machine_.pass_point();
-        if constexpr (is_hosted) keep_snapshot();
+        keep_snapshot();
         if (at <= schedule_.newest().at.index) {
             schedule_.taken(schedule_.newest());  // only marks have come
             return callers_.on_ended(errc::ok, newest_report({}));
         }
+        begin_saving(raft.base_at(at), network_.cluster());
+    }
+    void begin_saving(log_base base, cluster_id cluster) {
         auto const& traits = machine_.traits();
         snapshot_head head;
-        head.base = raft.base_at(at);
-        head.cluster = network_.cluster();
+        head.base = std::move(base);
+        head.cluster = cluster;
         describe_state(traits, machine_.past().era.level, head);
         head.chunk_bytes = chunk_bytes();
         head.payload_bytes = machine_.past().payload_bytes;
@@ -454,7 +499,13 @@ private:
         bool const is_over = maker_->end_job();
         machine_.rest(maker_->uses_machine());
         if (!is_over) return;
-        if constexpr (is_hosted) keep_snapshot();
+        if (is_importing()) {
+            if (auto const bad = maker_->take_failure(); bad && is_at_work())
+                pump_.fail(
+                    {bad.code, "nothing was imported, and the data is unchanged: " + bad.text});
+            return;
+        }
+        keep_snapshot();
         auto const now = pump_.now();
         if (auto const bad = maker_->take_failure()) {
             schedule_.failed(now);
@@ -465,12 +516,12 @@ private:
         lose(maker_->take_damage());  // it must not count when the log is cut
         tell_success();
         if (schedule_.taken(maker_->made())) cut_log();
-        auto const& made = maker_->made();
-        // In chunks of another size a state has another digest, as in another form.
-        saved_ = {made.at.index, maker_->version() * 31 + chunk_bytes(),
-                  (std::uint64_t{made.digest.checksum} << 32U) ^ made.digest.bytes};
-        if (!options_.witness) pump_.step([&](auto& core, auto&) { core.saved(saved_); });
-        if (pump_.raft()->current_role() == role::leader) compare(pump_.raft()->self().id, saved_);
+        if (machine_.traits().is_comparable()) {
+            saved_ = maker_->report(machine_.traits());
+            pump_.step([&](auto& core, auto&) { core.saved(saved_); });
+            if (pump_.raft()->current_role() == role::leader)
+                compare(pump_.raft()->self().id, saved_);
+        }
         auto const report = newest_report(now - maker_->since());
         early_.on_saved(now, report.took);
         says_.tell(events::snapshot_made{report});
@@ -484,7 +535,8 @@ private:
         else if (std::exchange(has_untyped_snapshot_, false)) schedule_.ask();
     }
     void take_early_step() {
-        if (!early_.is_asked() || is_saving() || is_due() || !schedule_.may_begin(pump_.now()))
+        if (!early_.is_asked() || is_saving() || is_loading() || is_due() ||
+            !schedule_.may_begin(pump_.now()))
             return;
         auto const& newest = schedule_.newest();
         auto const step = early_.next({.keeps_only_newest = schedule_.keeps_only_newest(),
@@ -552,7 +604,7 @@ private:
 
     // ---- a database that takes the place of regular snapshots (rule: sync-precedes-compaction)
 
-    bool is_syncing() const { return is_hosted && database_ && database_->is_syncing; }
+    bool is_syncing() const { return database_ && database_->is_syncing; }
     std::uint64_t state_bytes() const {
         auto const& newest = schedule_.newest();
         return database_ && !newest.at.index ? database_->schedule.state_bytes()
@@ -566,11 +618,15 @@ private:
         auto const& raft = *pump_.raft();
         auto const at = machine_.applied();
         auto& syncs = database_->schedule;
+        // An importer has not committed entry 1, and a deferred `apply` has the machine to itself.
+        bool const defers = machine_.traits().defers;
+        if ((!is_hosted && at <= log_index{1}) || (defers && machine_.is_busy())) return false;
         // A loaded machine may be committed after this sync, and be older.
         if (is_saving() || is_due() || receiver_.has_machine() || raft.stable_index() < at ||
             !syncs.is_due(at, machine_.applied_bytes(), schedule_.newest().at.index))
             return false;
         syncs.begun({*raft.state().log.term_at(at), at}, machine_.applied_bytes());
+        machine_.rest(defers);
         return database_->is_syncing = true;
     }
     /// Blocks.
@@ -578,13 +634,16 @@ private:
         database_->failed =
             call_machine([] { return "synced its database"; },
                          [this] { database_->state_bytes = machine_.hosted().sync_commits(); });
-        if (!database_->failed && !std::exchange(database_->is_directory_synced, true))
-            database_->failed = guarded(
-                "the file policy", [this] { return Policies::sync_machine_directories(options_); });
+        if constexpr (is_hosted)
+            if (!database_->failed && !std::exchange(database_->is_directory_synced, true))
+                database_->failed = guarded("the file policy", [this] {
+                    return Policies::sync_machine_directories(options_);
+                });
     }
     /// After a failed sync, a later one would not prove anything (rule: failed-sync-is-final).
     void end_sync() {
         database_->is_syncing = false;
+        machine_.rest(false);
         if (!database_->failed) database_->schedule.ended(database_->state_bytes);
         else if (is_at_work()) pump_.fail(std::move(database_->failed));
     }
@@ -598,6 +657,9 @@ private:
         return pump_.step([&](auto& core, auto&) { return core.needs_of_members(pump_.now()); });
     }
     void settle_database() {
+        if (!is_hosted)
+            database_->schedule.bound_held_entries(pump_.raft()->base().index,
+                                                   machine_.applied_bytes());
         if (pump_.has_stranded_member()) database_->schedule.ask(compaction_need::soon);
         compact_to_sync(needs_of_members());
         save_for(needs_of_members());  // the compaction may have changed them
@@ -649,7 +711,8 @@ private:
     bool install() {
         auto const* const head = receiver_.loaded();
         if (!head || machine_.is_busy() || (maker_ && maker_->uses_machine())) return false;
-        if (is_syncing()) return false;
+        bool const is_in_place = machine_.traits().loads_in_place;
+        if (is_syncing() || is_loading() || (is_in_place && is_saving())) return false;
         failure bad;
         auto there = decode_configurations<rules_of<Policies>>(head->base.configurations, bad);
         if (bad) return pump_.fail(std::move(bad)), false;
@@ -660,15 +723,45 @@ private:
             return core.installed(what, std::move(there), pump_.now(), effects);
         });
         if (how == core::installation::replaces) {
+            if (is_in_place) load_.get_or_make(what, from.id, machine_.applied());
             machine_.replace(what.at.index, {era, head->payload_bytes});
             schedule_.replace(what, machine_.applied_bytes());
-            if constexpr (is_hosted)
-                if (database_) database_->schedule.restart();
+            if (database_) database_->schedule.restart();
             tell_success();
-            says_.tell(events::snapshot_installed{what.at, from.id});
+            if (!is_in_place) says_.tell(events::snapshot_installed{what.at, from.id});
         }
         receiver_.settled();
         return how == core::installation::replaces;
+    }
+
+    // ---- a load in place, in the lane that also saves (rule: loads-in-place-restart)
+
+    struct load_in_place {
+        snapshot_id what;
+        node_id from;
+        log_index applied;  ///< before it
+        bool runs = false;
+        failure failed{};  ///< belongs to the job
+    };
+    bool is_loading() const { return !is_hosted && load_; }
+    /// The store is not touched until a start would load this snapshot, too.
+    bool begin_load() {
+        return load_->what.at.index <= pump_.raft()->stable_index() &&
+               !std::exchange(load_->runs, true);
+    }
+    /// Blocks. A stop waits for it, so that the program is not left with half a store.
+    void run_load() {
+        work_progress unstoppable;
+        load_->failed = guarded("the snapshot store", [&] {
+            return shelf_.load(load_->what, machine_.hosted(), unstoppable);
+        });
+    }
+    void end_load() {
+        auto const load = std::move(load_);
+        if (auto const& bad = load->failed)
+            return pump_.fail({bad.code, bad.text + "; the next start loads the snapshot again"});
+        machine_.await_state(false);
+        says_.tell(events::snapshot_installed{load->what.at, load->from});
     }
 
     pump_type& pump_;
@@ -679,11 +772,12 @@ private:
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;
     early_compaction early_;
-    core::on_demand<synced_database> database_;  ///< only for a `syncing_machine` on a host
+    core::on_demand<synced_database> database_;  ///< only if it replaces regular snapshots
     core::on_demand<snapshot_maker<Policies>> maker_;
     snapshot_receiver<Policies> receiver_;
     core::on_demand<snapshot_sender<Policies>> sender_;
     core::on_demand<snapshot_lender<Policies>> lender_;
+    core::on_demand<load_in_place> load_;
     snapshot_waiters callers_;
     std::vector<parcel> chunks_;          ///< of this batch
     std::optional<instant> rests_since_;  ///< the machine, at a point
@@ -693,6 +787,7 @@ private:
     instant next_try_;
     std::uint64_t differences_ = 0;
     bool is_stopped_ = false;
+    bool is_importing_ = false;
     bool has_untyped_snapshot_ = false;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
     std::atomic<bool> is_fetch_queued_{false};

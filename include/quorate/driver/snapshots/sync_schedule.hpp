@@ -34,6 +34,14 @@ public:
         log_ = log;
         if (log.is_nearly_reached()) ask(compaction_need::soon);
     }
+    /// A single node's log has no limit. It keeps entries for a silent member only while they are
+    /// cheaper than a copy of the state. Call it in each batch.
+    void bound_held_entries(log_index base, std::uint64_t applied_bytes) {
+        if (std::exchange(base_, base) != base) compacted_at_ = applied_bytes;
+        if (applied_bytes - compacted_at_ <= std::max(state_bytes(), 4 * interval())) return;
+        compacted_at_ = applied_bytes;
+        ask(compaction_need::soon);
+    }
     /// The host is short of space.
     void ask(compaction_need need) { asked_ = std::max(asked_, need); }
     /// Another machine has replaced the one that was synced.
@@ -97,13 +105,15 @@ private:
     log_id synced_;
     log_index previous_;         ///< of the sync before the last one
     std::uint64_t counted_ = 0;  ///< the bytes that were applied when the last sync began
+    log_index base_;
+    std::uint64_t compacted_at_ = 0;  ///< the bytes that were applied when `base_` last changed
     std::uint64_t state_bytes_ = 0;
     std::uint64_t underestimate_ = 0;
     compaction_need asked_ = compaction_need::none;
     bool has_just_ended_ = false;
 };
 
-/// What a host's node keeps for a `syncing_machine`.
+/// What a node keeps for a `syncing_machine`.
 struct synced_database {
     explicit synced_database(std::uint64_t log_bytes) : schedule{log_bytes} {}
 

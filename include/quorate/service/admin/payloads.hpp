@@ -89,8 +89,9 @@ struct status {
     snapshot_state snapshot{};
     text certificate_warning{}, failure{}, note{};
     text program_version{}, level_in_use{}, level_supported{};
-    flag witness{};  ///< absent for a server
-    flag exposed{};  ///< absent unless it leads a cluster with a witness
+    flag witness{};       ///< absent for a server
+    flag exposed{};       ///< absent unless it leads a cluster with a witness
+    flag not_compared{};  ///< absent unless its state is not compared with the others
 };
 
 struct member {

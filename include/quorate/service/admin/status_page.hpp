@@ -171,6 +171,8 @@ inline html node_section(node_status const& status, std::optional<cluster_view> 
         facts += fact("half", "Receiving a snapshot",
                       html{"From node {}: {}%", snapshots.from.value,
                            percent_of(snapshots.done, snapshots.of)});
+    if (status.not_compared)
+        facts += fact("half", "State", html{"Not compared with the other nodes"});
     if (snapshots.failure)
         facts += fact("whole", "The last snapshot failed", snapshots.failure.text);
     if (!status.text.empty()) facts += fact("whole", "Latest message", status.text);

@@ -47,7 +47,7 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
 inline void adapt_serve_flags(flag_table& t) {
     for (auto const* const name :
          {"--bootstrap", "--join", "--nobody-else", "--recover-lost-quorum", "--yes-lose-data",
-          "--max-members", "--snapshot-log"})
+          "--max-members", "--snapshot-log", "--import-from", "--replace-data"})
         t.remove(name);
     t.at("--found").help =
         "the first hosts and their peer addresses: 1=10.0.0.1:7479,2=... They create a catalog, "

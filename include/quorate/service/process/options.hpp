@@ -111,6 +111,9 @@ struct process_options {
     std::chrono::milliseconds remove_after{};
     std::uint32_t members_max = 0;
 
+    node_id import_from{};
+    bool replace_data = false;
+
     /// `--autopilot --found LIST`: the command line is the same for all servers and all starts.
     bool starts_automatically() const { return autopilot && may_have_data; }
 };

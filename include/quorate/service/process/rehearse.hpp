@@ -135,6 +135,7 @@ private:
             return {errc::option_invalid,
                     "the state machine's database already contains data; let the program's "
                     "factory put it below the directory that it is given"};
+        if (auto f = machine_.check_is_scratch("rehearse")) return f;
         if (auto f = shelf_.restore(log_, machine_, progress_)) return f;
         // A node would fall back to an older state, but then fail on its leader's snapshot.
         for (auto const& id : shelf_.use([](auto& snapshots) { return snapshots.list(); }))
@@ -172,7 +173,9 @@ private:
         report_.add({"replayed: ", now.results.size(), " commands, after index ", plan.begin.value,
                      " and up to index ", log_.last.value});
         if (auto f = rehearsals::upgrade(log_, machine_)) return f;
-        report_.add({machine_.traits().is_durable
+        if (!machine_.traits().is_comparable())
+            report_.add({"not checked: the states, because the state machine has no state_digest"});
+        report_.add({machine_.traits().is_durable || machine_.traits().loads_in_place
                          ? "checked: the state machine accepts this program's level"
                          : "checked: after an upgrade to this program's level, the state is saved "
                            "and loaded again"});

@@ -62,6 +62,10 @@ inline failure load_on_trial(offline_machine_maker const& make, process_options 
     std::optional<driver::hosted_machine> machine;
     auto const thrown = driver::call_machine(
         [] { return ""; }, [&] { machine = make_offline_machine(make, o, s.scratch_directory); });
+    if (machine && machine->traits().loads_in_place) {
+        std::puts("not checked: that this program loads the backup, because it loads in place");
+        return {errc::cancelled, {}};
+    }
     if (thrown || !machine || machine->open({}) || machine->position().at.index)
         return {errc::cancelled, {}};
     return machine->load(s.in, s.version);

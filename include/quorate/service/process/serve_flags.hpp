@@ -34,6 +34,13 @@ inline flag_table serve_flags(process_options& o, program_names const& names, bo
                               std::span<flag const> own) {
     flag_table t;
     add_start_flags(t, o, names);
+    t.add({"--import-from", "N",
+           "starts a new cluster with the data that the program of node N already has. Give it to "
+           "all servers; only node N then bootstraps (doc/existing_programs.md)",
+           id_into(o.import_from)});
+    t.add({"--replace-data", "",
+           "lets the cluster's state replace the data that this program has before it joins",
+           assign_to(o.replace_data, true)});
     t.add({"--salvage", "FILE",
            "if a command stops every node, writes this node's data to the new backup FILE without "
            "that command, and exits. Restore FILE afterwards (doc/repair.md)",

@@ -51,14 +51,20 @@ inline std::string read_host_id(std::string_view host, node_id& id) {
            " does not end in a usable number, as stock-0 does: rename the host, or give --id N";
 }
 
+inline flag_reader id_into(node_id& out) {
+    return [&out](std::string const& name, std::string const& value) {
+        out = parse_id(value).value_or(node_id{});
+        return out ? "" : name + ": " + in_quotes(value) + " is not a number of 1 or more";
+    };
+}
+
 /// Which node this is, and how it starts.
 inline void add_start_flags(flag_table& t, process_options& o, program_names const& names) {
     std::string const once = start_flags_conflict;
     auto const read_id = [&o](std::string const& name, std::string const& value) {
         boost::system::error_code ignored;
         if (value == "hostname") return read_host_id(boost::asio::ip::host_name(ignored), o.id);
-        o.id = parse_id(value).value_or(node_id{});
-        return o.id ? "" : name + ": " + in_quotes(value) + " is not a number of 1 or more";
+        return id_into(o.id)(name, value);
     };
     // `complete_options` decides whether --join or an offline command may come with --found.
     auto const read_members = [&o](std::string const& name, std::string const& value) {

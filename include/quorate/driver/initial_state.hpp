@@ -1,0 +1,123 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DRIVER_INITIAL_STATE_HPP
+#define QUORATE_DRIVER_INITIAL_STATE_HPP
+
+#include <algorithm>
+#include <bit>
+#include <cstdint>
+#include <optional>
+#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/driver/bootstrapping.hpp>
+#include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/machine/state_summary.hpp>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/known_types.hpp>
+#include <quorate/types.hpp>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// Decides what may become of the data that a machine has before its first command
+/// (rule: initial-states-agree). Pure.
+namespace quorate::inline v1::driver {
+
+/// A `state_summary` in 20 bits. A founder keeps it in its store's UUID, from which that of the
+/// cluster follows. So every later member learns it, and no format or message changes.
+struct state_tag {
+    std::uint32_t width = 0;  ///< of the number of bytes, in bits
+    std::uint32_t sum = 0;
+
+    static state_tag of(state_summary const& s) {
+        return {static_cast<std::uint32_t>(std::bit_width(s.bytes)), s.sum % (1U << sum_bits)};
+    }
+    /// The first 8 and the last 64 bits of `random` stay.
+    incarnation in_store(incarnation random, std::uint32_t version) const {
+        auto const tag = (width << sum_bits) | sum;
+        return {(random.high & ~used) | ((pad(random, version) ^ tag) & used), random.low};
+    }
+    /// Nothing if the founder has left none, or had another `snapshot_version`.
+    static std::optional<state_tag> in_cluster(cluster_id cluster, std::uint32_t version) {
+        auto const founder = cluster_of({cluster.high, cluster.low});  // it is its own inverse
+        auto const tag = (founder.high ^ pad({founder.high, founder.low}, version)) & used;
+        if ((tag >> (sum_bits + 6)) != 0) return std::nullopt;
+        return state_tag{static_cast<std::uint32_t>(tag >> sum_bits),
+                         static_cast<std::uint32_t>(tag % (1U << sum_bits))};
+    }
+    /// At least 64 bytes, and more than twice as many: settings of a node do not explain that.
+    bool far_exceeds(state_tag other) const { return std::max(other.width, 5U) + 2 <= width; }
+    friend bool operator==(state_tag, state_tag) = default;
+
+private:
+    static constexpr unsigned sum_bits = 14;
+    static constexpr std::uint64_t used = ~std::uint64_t{0} >> 8U;
+
+    static std::uint64_t pad(incarnation store, std::uint32_t version) {
+        auto seed = store.low + version;
+        return codecs::splitmix64(seed);
+    }
+};
+
+/// A machine to which neither an entry nor a snapshot has been applied.
+struct initial_state {
+    /// It certainly has data, to which no log may be applied.
+    bool has_data = false;
+    bool may_be_replaced = false;
+    /// Otherwise, the program may give all nodes the same state. Nothing if that is not checked.
+    std::optional<state_summary> summary{};
+
+    /// Whether the node may join this cluster, which is none if it is not known yet.
+    [[gnu::cold]] failure check_joining(cluster_id cluster) const {
+        auto const first = founders(cluster);
+        if (may_be_replaced || !(has_data || (first && own().far_exceeds(*first)))) return {};
+        return {errc::store_foreign,
+                "this node's state machine is not empty, and joining a cluster would erase its "
+                "data; to keep it, start a new cluster with import_from (--import-from) set to "
+                "this node; to give it up, set replace_data (--replace-data)"};
+    }
+    /// Whether this cluster's log may be applied from its first entry.
+    [[gnu::cold]] failure check_replay(cluster_id cluster) const {
+        if (has_data)
+            return {errc::store_foreign,
+                    "this node's state machine is not empty, and its cluster has no snapshot to "
+                    "replace that data; start this node with an empty state machine"};
+        auto const first = founders(cluster);
+        if (!first || !(first->far_exceeds(own()) || own().far_exceeds(*first))) return {};
+        return {errc::store_foreign,
+                "this node's initial state differs from the one with which its cluster began; "
+                "give it that state, or start a new cluster in empty directories, with import_from "
+                "(--import-from) set to the node that has the data"};
+    }
+    /// Whether a cluster of this level may begin with this state.
+    [[gnu::cold]] failure check_import(machine_traits const& machine, std::uint32_t level) const {
+        if (!has_data && may_be_replaced && (machine.is_durable || machine.loads_in_place))
+            return {errc::option_invalid,
+                    "import_from: this node has no data, and would erase that of the others; name "
+                    "the node that has the data, or remove replace_data (--replace-data) here"};
+        if (!machine.has_markers || levels::covers(level, machine.commands.level)) return {};
+        return {errc::wrong_policies,
+                "import_from: a first member runs an older program, which would drop fields of "
+                "the data; run the same program on all of them"};
+    }
+    /// What is probably wrong, or null. `is_new`: the node is only now joining or founding it.
+    char const* warning(cluster_id cluster, bool is_new) const {
+        auto const first = founders(cluster);
+        if (first ? *first == own() : !is_new || !own().far_exceeds({})) return nullptr;
+        return "this node's initial state may differ from that of the other members, and is not "
+               "replicated; give all members the same one, or see import_from in "
+               "doc/existing_programs.md";
+    }
+
+private:
+    state_tag own() const { return state_tag::of(summary.value_or(state_summary{})); }
+    std::optional<state_tag> founders(cluster_id cluster) const {
+        return summary && cluster ? state_tag::in_cluster(cluster, summary->version) : std::nullopt;
+    }
+};
+
+}  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,202 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_MACHINES_STAGED_FOLDER_HPP
+#define QUORATE_MACHINES_STAGED_FOLDER_HPP
+
+#include <algorithm>
+#include <boost/throw_exception.hpp>
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/reader.hpp>
+#include <quorate/codecs/utf8_path.hpp>
+#include <quorate/codecs/writer.hpp>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/log_stores/files.hpp>
+#include <quorate/log_stores/system_files.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <span>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// The staging directory of a `file_saving_machine`. doc/formats/snapshots.md has the format of a
+/// packed folder. All calls block, and throw if the file system fails.
+namespace quorate::inline v1::machines {
+
+/// Whether this names an entry directly inside a folder (rule: names-stay-in-their-folder).
+inline bool is_plain_file_name(std::string_view name) {
+    using namespace std::string_view_literals;
+#ifdef _WIN32
+    if (name.find_first_of("\\:") != name.npos || name.ends_with('.') || name.ends_with(' '))
+        return false;
+#endif
+    return !name.empty() && name != "." && name != ".." && name.find_first_of("/\0"sv) == name.npos;
+}
+
+inline void throw_if(failure const& bad) {
+    if (bad) boost::throw_exception(std::runtime_error{bad.text});
+}
+
+/// A path in a staging directory at which nothing exists yet. The destructor deletes what is there.
+class staged_folder {
+public:
+    /// Takes the first path that is not in use, and deletes what a crash has left at it.
+    explicit staged_folder(std::filesystem::path const& staging) {
+        auto const directory = codecs::from_path(staging);
+        throw_if(files{}.make_directory(directory));
+        for (unsigned slot = 0;; ++slot) {
+            path_ = codecs::concat({directory, "/quorate-folder-", slot});
+            auto const bad = files{}.lock(path_ + ".lock", lock_);
+            if (bad.code == errc::store_locked) continue;
+            throw_if(bad);
+            break;
+        }
+        std::filesystem::remove_all(path());
+    }
+    staged_folder(staged_folder&& other) noexcept { *this = std::move(other); }
+    staged_folder& operator=(staged_folder&& other) noexcept {
+        std::swap(path_, other.path_);
+        std::swap(lock_, other.lock_);
+        return *this;
+    }
+    ~staged_folder() {
+        std::error_code ignored;
+        if (!path_.empty()) std::filesystem::remove_all(path(), ignored);
+    }
+
+    std::filesystem::path path() const { return codecs::to_path(path_); }
+
+    /// Packs the folder.
+    void save(writer& out) const {
+        std::vector<std::byte> buffer(128U << 10U);
+        out.u32(signature);
+        pack_folder(path_, 0, buffer, out);
+    }
+    /// Creates the folder from what `save` wrote, and syncs it. Invalid bytes fail the reader.
+    void unpack(reader& in) const {
+        if (in.u32() == signature) unpack_folder(path_, 0, in);
+        else in.fail();
+    }
+
+private:
+    using files = log_stores::system_files;
+    enum entry_type : std::uint8_t { end_entry, file_entry, folder_entry };
+    static constexpr std::uint32_t signature = 0x31'44'46'51;  // "QFD1"
+    static constexpr std::size_t name_bytes_max = 255;
+    static constexpr unsigned depth_max = 32;
+
+    static void refuse(std::string const& path, char const* why) {
+        throw_if({errc::machine_failed, codecs::concat({"save_files: ", path, why})});
+    }
+
+    // NOLINTNEXTLINE(misc-no-recursion): bounded by depth_max
+    static void pack_folder(std::string const& folder, unsigned depth, std::span<std::byte> buffer,
+                            writer& out) {
+        if (depth_max < depth) refuse(folder, " is more than 32 folders deep; use fewer");
+        std::vector<std::string> names;
+        throw_if(files{}.list(folder, names));
+        std::ranges::sort(names);
+        for (auto const& name : names) {
+            auto const path = codecs::concat({folder, "/", name});
+            auto const found = std::filesystem::symlink_status(codecs::to_path(path));
+            if (name_bytes_max < name.size() || !is_plain_file_name(name))
+                refuse(path, " has a name that a snapshot cannot hold; rename it");
+            if (!is_directory(found) && !is_regular_file(found))
+                refuse(path, " is neither a file nor a folder; make a hard link or a copy");
+            out.u8(is_directory(found) ? folder_entry : file_entry);
+            out.u8(static_cast<std::uint8_t>(name.size()));
+            out.bytes(std::as_bytes(std::span{name}));
+            if (is_directory(found)) pack_folder(path, depth + 1, buffer, out);
+            else pack_file(path, buffer, out);
+        }
+        out.u8(end_entry);
+    }
+    static void pack_file(std::string const& path, std::span<std::byte> buffer, writer& out) {
+        files::file from;
+        std::uint64_t size = 0;
+        throw_if(files{}.open(path, log_stores::file_mode::read, from));
+        throw_if(files{}.size(from, size));
+        out.u64(size);
+        std::uint64_t at = 0;
+        for (std::size_t got = 1; got != 0; at += got) {
+            throw_if(files{}.read(from, at, buffer, got));
+            out.bytes(buffer.first(got));
+        }
+        if (at != size) refuse(path, " changed afterwards; copy the files that the store modifies");
+    }
+
+    // NOLINTNEXTLINE(misc-no-recursion): bounded by depth_max
+    static void unpack_folder(std::string const& folder, unsigned depth, reader& in) {
+        if (depth_max < depth) return in.fail();
+        std::filesystem::create_directory(codecs::to_path(folder));
+        std::string name;
+        for (auto type = in.u8(); type != end_entry; type = in.u8()) {
+            auto const bytes = in.bytes(in.u8());
+            std::string_view const next{reinterpret_cast<char const*>(bytes.data()), bytes.size()};
+            if (folder_entry < type || !is_plain_file_name(next) || next <= name) return in.fail();
+            name = next;
+            auto const path = codecs::concat({folder, "/", name});
+            if (type == folder_entry) unpack_folder(path, depth + 1, in);
+            else unpack_file(path, in);
+        }
+        if (in.ok()) throw_if(files{}.sync_directory(folder));
+    }
+    static void unpack_file(std::string const& path, reader& in) {
+        auto const size = in.u64();
+        if (in.remaining() < size) return in.fail();
+        files::file to;
+        throw_if(files{}.open(path, log_stores::file_mode::create, to));
+        for (std::uint64_t at = 0; at < size && in.ok();) {
+            // Reading one byte fetches the next chunk, whose rest then needs no copy.
+            auto const count = std::clamp<std::uint64_t>(in.rest().size(), 1, size - at);
+            bytes_view const part = in.bytes(static_cast<std::size_t>(count));
+            if (in.ok()) throw_if(files{}.write(to, at, {&part, 1}));
+            at += count;
+        }
+        if (in.ok()) throw_if(files{}.sync(to));
+    }
+
+    std::string path_;
+    files::file lock_;
+};
+
+/// A durable mark that a store is being replaced. It cannot be in the store, whose files bring the
+/// position of the node that saved them (rule: loads-in-place-restart).
+class load_mark {
+public:
+    explicit load_mark(std::filesystem::path const& staging)
+        : directory_{codecs::from_path(staging)}, path_{directory_ + "/quorate-loading"} {}
+
+    bool is_set() const { return std::filesystem::exists(codecs::to_path(path_)); }
+    void set() {
+        log_stores::system_files::file mark;
+        if (!is_set()) throw_if(files_.open(path_, log_stores::file_mode::create, mark));
+        throw_if(files_.sync_directory(directory_));
+    }
+    /// It first syncs the directories above, where `load_files` has usually renamed the folder.
+    void clear() {
+        throw_if(files_.make_directory(directory_));
+        if (is_set()) throw_if(files_.remove(path_));
+        throw_if(files_.sync_directory(directory_));
+    }
+
+private:
+    log_stores::system_files files_;
+    std::string directory_;
+    std::string path_;
+};
+
+}  // namespace quorate::inline v1::machines
+
+#include <quorate/macros/pop.hpp>
+
+#endif

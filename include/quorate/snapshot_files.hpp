@@ -1,0 +1,86 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SNAPSHOT_FILES_HPP
+#define QUORATE_SNAPSHOT_FILES_HPP
+
+#include <concepts>
+#include <cstdint>
+#include <filesystem>
+#include <quorate/codecs/reader.hpp>
+#include <quorate/machines/adapted.hpp>
+#include <quorate/machines/staged_folder.hpp>
+#include <quorate/state_machine.hpp>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1 {
+
+/// An `in_place_machine` whose snapshot is a folder, such as a RocksDB checkpoint
+/// (doc/existing_programs.md). The node packs the folder into an ordinary snapshot. In place of
+/// `save`, `load` and `freeze`, the machine has these functions, which throw if they fail:
+///
+/// - `save_files(path) const` creates the folder `path` with the current state, in regular files
+///   and subfolders. Commands wait for it, so it should make hard links. The files must not change
+///   afterwards; the node reads them while commands are applied, and then deletes them.
+/// - `load_files(path)` replaces the state with a folder that is complete, verified and synced. It
+///   may rename the folder or its files, and the node deletes the rest. After a crash in it, the
+///   program must be able to start with any state; the node then loads again. With a second
+///   parameter, a `std::uint32_t`, it also gets folders of an older `snapshot_version`.
+/// - `staging_directory() const` names where the node keeps these folders, and a mark during a
+///   load. It must belong to this machine alone, and be on its store's file system, but outside
+///   what `load_files` replaces. The node creates it.
+/// - `has_data() const`: see `in_place_machine`.
+///
+/// Only names and contents are kept, no permissions or times. The folder of a durable machine may
+/// contain its position. States are compared only if the machine has `state_digest`.
+template <class M>
+concept file_saving_machine =
+    in_place_machine<M> && requires(M& m, M const& c, std::filesystem::path const& folder) {
+        { c.save_files(folder) } -> std::same_as<void>;
+        requires std::same_as<decltype(m.load_files(folder)), void> ||
+                     std::same_as<decltype(m.load_files(folder, std::uint32_t{})), void>;
+        { c.staging_directory() } -> std::convertible_to<std::filesystem::path>;
+        { c.has_data() } -> std::same_as<bool>;
+    };
+
+}  // namespace quorate::inline v1
+
+namespace quorate::inline v1::machines {
+
+template <class M>
+struct folder_state {
+    static_assert(
+        file_saving_machine<M>,
+        "state_machine: snapshots of files need void save_files(path const&) const, void "
+        "load_files(path const&), path staging_directory() const and bool has_data() const");
+
+    static constexpr bool takes_version = requires(M& m, std::filesystem::path const& folder) {
+        m.load_files(folder, std::uint32_t{});
+    };
+
+    static staged_folder freeze(M const& machine) {
+        staged_folder folder{machine.staging_directory()};
+        machine.save_files(folder.path());
+        return folder;
+    }
+    /// The machine is not touched unless all bytes are valid.
+    static void load(M& machine, reader& in, [[maybe_unused]] std::uint32_t version) {
+        staged_folder const folder{machine.staging_directory()};
+        folder.unpack(in);
+        if (!in.ok()) return;
+        if constexpr (durable_machine<M>) load_mark{machine.staging_directory()}.set();
+        if constexpr (takes_version) machine.load_files(folder.path(), version);
+        else machine.load_files(folder.path());
+    }
+    static bool is_marked(M const& machine) {
+        return load_mark{machine.staging_directory()}.is_set();
+    }
+    static void unmark(M const& machine) { load_mark{machine.staging_directory()}.clear(); }
+};
+
+}  // namespace quorate::inline v1::machines
+
+#include <quorate/macros/pop.hpp>
+
+#endif

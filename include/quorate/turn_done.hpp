@@ -1,0 +1,110 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_TURN_DONE_HPP
+#define QUORATE_TURN_DONE_HPP
+
+#include <atomic>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
+#include <memory>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <string>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::machines {
+
+/// Carries the end of one deferred `apply` to whoever runs the machine. Thread-safe.
+class apply_signal : public boost::intrusive_ref_counter<apply_signal> {
+public:
+    using pointer = boost::intrusive_ptr<apply_signal>;
+    static pointer make() { return new apply_signal; }
+
+    /// Only the first call counts.
+    void finish(failure bad) {
+        if (is_claimed_.exchange(true)) return;
+        bad_ = std::move(bad);
+        if (state_.exchange(finished) == watched) wake_(watcher_);
+        else state_.notify_all();
+    }
+    bool is_finished() const { return state_ == finished; }
+    /// Blocks until `finish`, and returns its argument.
+    failure const& wait() const {
+        state_.wait(pending);
+        return bad_;
+    }
+    /// Calls `wake(watcher)` once: from `finish`, or now if that has happened. Call it at most
+    /// once, and do not `wait` before the end.
+    void watch(void (*wake)(void*), void* watcher) {
+        wake_ = wake;
+        watcher_ = watcher;
+        if (int before = pending; !state_.compare_exchange_strong(before, watched)) wake(watcher);
+    }
+
+private:
+    static constexpr int pending = 0;
+    static constexpr int watched = 1;
+    static constexpr int finished = 2;
+
+    std::atomic<bool> is_claimed_{false};
+    std::atomic<int> state_{pending};
+    failure bad_;
+    void (*wake_)(void*) = nullptr;
+    void* watcher_ = nullptr;
+};
+
+/// What the copies of a `turn_done` share.
+struct shared_completion : boost::intrusive_ref_counter<shared_completion> {
+    template <class Batch>
+    shared_completion(apply_signal::pointer to, boost::intrusive_ptr<Batch> kept)
+        : signal{std::move(to)},
+          batch{kept.detach(), [](void* b) { intrusive_ptr_release(static_cast<Batch*>(b)); }} {}
+    shared_completion(shared_completion const&) = delete;
+    shared_completion& operator=(shared_completion const&) = delete;
+    ~shared_completion() {
+        if (!signal->is_finished())
+            signal->finish({errc::machine_failed,
+                            "its turn_done was destroyed without a call; call it on every path"});
+    }
+
+    apply_signal::pointer signal;
+    std::unique_ptr<void, void (*)(void*)> batch;  ///< the commands and results
+};
+
+}  // namespace quorate::inline v1::machines
+
+namespace quorate::inline v1 {
+
+/// Ends the `apply` of a `deferring_machine`. Any thread may copy it and call it, also from within
+/// `apply`. Only the first call counts, and one after the node has stopped does nothing. Destroying
+/// the last copy without a call is a failure. The commands and results stay valid while a copy
+/// exists, but the results belong to the node after the call.
+class turn_done {
+public:
+    /// An empty one, like one that was moved from, ignores calls.
+    turn_done() = default;
+    /// For the library.
+    explicit turn_done(boost::intrusive_ptr<machines::shared_completion> shared)
+        : shared_{std::move(shared)} {}
+
+    /// All commands are applied, and all results are set. With an error, it is `fail(bad.text)`.
+    void operator()(failure bad = {}) const {
+        // The machine may own this object, and replace it as soon as the node continues.
+        if (auto const shared = shared_) shared->signal->finish(std::move(bad));
+    }
+    /// Stops the node with machine_failed and this reason. Its writes end with outcome_unknown, and
+    /// its next start applies the commands again.
+    void fail(std::string why) const { (*this)({errc::machine_failed, std::move(why)}); }
+
+private:
+    boost::intrusive_ptr<machines::shared_completion> shared_;
+};
+
+}  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,171 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// Machines that have data before their first command.
+#include <boost/test/unit_test.hpp>
+#include <cstdint>
+#include <map>
+#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/driver/bootstrapping.hpp>
+#include <quorate/driver/initial_state.hpp>
+#include <quorate/node.hpp>
+#include <quorate/since.hpp>
+#include <variant>
+#include <vector>
+#include "embedded_cluster.hpp"
+
+BOOST_AUTO_TEST_SUITE(node_importing)
+
+using namespace quorate_test;
+
+namespace {
+
+struct accounts {
+    using command = std::variant<int, quorate::release<2>>;
+    using result = std::int64_t;
+    result apply(command const& c) { return ++balance[std::get<0>(c)]; }
+    accounts fresh() const { return {}; }  // NOLINT(readability-convert-member-functions-to-static)
+
+    std::map<int, std::int64_t> balance;
+    quorate::since<2, std::int64_t> reserve;
+};
+
+accounts with_rows(int count) {
+    accounts a;
+    for (int i = 0; i != count; ++i) a.balance[i] = 100;
+    if (count != 0) *a.reserve = 5;
+    return a;
+}
+
+struct bank : embedded_cluster<accounts> {
+    explicit bank(std::vector<int> rows_of_nodes, std::uint64_t importer = 0)
+        : embedded_cluster{[this](std::uint64_t id) { return with_rows(rows[id - 1]); }},
+          rows{std::move(rows_of_nodes)} {
+        configure = [this, importer](options_type& o) {
+            o.import_from = {importer};
+            o.replace_data = consents;
+        };
+    }
+    std::int64_t total_at(std::uint64_t id) {
+        return read(id, [](accounts const& a) {
+            auto total = *a.reserve;
+            for (auto const& [account, amount] : a.balance) total += amount;
+            return total;
+        });
+    }
+
+    std::vector<int> rows;
+    bool consents = false;
+};
+
+}  // namespace
+
+// (rule: imports-precede-the-log)
+BOOST_AUTO_TEST_CASE(all_members_get_the_data_and_a_restart_does_not_import_again) {
+    bank c{{0, 100, 0}, 2};
+    c.launch_all();
+    BOOST_TEST(c.write(7) == 101);
+    for (std::uint64_t const id : {1U, 2U, 3U}) BOOST_TEST(c.total_at(id) == 10'006);
+
+    c.rows = {0, 50, 0};
+    c.launch_all();
+    for (std::uint64_t const id : {1U, 2U, 3U}) BOOST_TEST(c.total_at(id) == 10'006);
+    BOOST_TEST(!c.was_told("initial state"));
+}
+
+BOOST_AUTO_TEST_CASE(an_importer_without_its_log_does_not_import_into_its_cluster) {
+    bank c{{100, 0, 0}, 1};
+    c.launch_all();
+    c.write(7);
+    BOOST_REQUIRE(c.has_caught_up(2) && c.has_caught_up(3));
+    c.halt(1);
+    c.wipe(1);
+    c.launch(1);
+    BOOST_TEST(c.stops_with(1, "no cluster was created"));
+    BOOST_TEST(c.total_at(2) == 10'006);
+}
+
+BOOST_AUTO_TEST_CASE(a_full_disk_binds_no_peer_and_the_next_start_imports) {
+    bank c{{100, 0, 0}, 1};
+    c.disk(1).snapshots.refuses = {errc::store_full, "no space"};
+    c.launch_all();
+    BOOST_TEST(c.stops_with(1, "nothing was imported"));
+    BOOST_TEST(!c[2].status().cluster);
+
+    c.disk(1).snapshots.refuses = {};
+    c.launch(1);
+    BOOST_TEST(c.total_at(3) == 10'005);
+}
+
+BOOST_AUTO_TEST_CASE(the_importer_must_be_a_first_voter) {
+    bank c{{0, 0, 0}};
+    auto o = bank::options(1, c);
+    o.import_from = {4};
+    c.make(1, o);
+    outcome_of_call<quorate::start_report> started;
+    c[1].async_bootstrap(c.list(), started.handler());
+    c.settle();
+    BOOST_TEST(started.ec == errc::option_invalid);
+}
+
+// (rule: initial-states-agree)
+BOOST_AUTO_TEST_CASE(a_joiners_data_is_replaced_only_with_consent) {
+    bank c{{100, 1, 0}, 1};
+    c.launch_all();
+    BOOST_TEST(c.stops_with(2, "replace_data"));
+
+    c.consents = true;
+    c.launch(2);
+    BOOST_TEST(c.total_at(2) == 10'005);
+}
+
+BOOST_AUTO_TEST_CASE(without_the_option_empty_members_refuse_the_log_of_a_founder_with_data) {
+    bank c{{100, 0, 0}};
+    c.launch_all();
+    for (std::uint64_t const id : {2U, 3U}) BOOST_TEST(c.stops_with(id, "import_from"));
+    BOOST_TEST(!c[1].status().commit);
+}
+
+BOOST_AUTO_TEST_CASE(without_the_option_a_joiner_with_data_stays_out_of_an_empty_cluster) {
+    bank c{{0, 0, 100}};
+    c.launch_all();
+    BOOST_TEST(c.stops_with(3, "would erase its data"));
+    BOOST_TEST(!c[3].status().cluster);
+}
+
+BOOST_AUTO_TEST_CASE(equal_initial_states_need_no_option_but_must_stay) {
+    bank c{{100, 100, 100}};
+    c.launch_all();
+    BOOST_TEST(c.write(7) == 101);
+    BOOST_TEST(c.has_caught_up(3));
+    BOOST_TEST(!c.was_told("initial state"));
+    BOOST_TEST(!c[3].status().base);
+
+    c.rows = {100, 100, 0};
+    c.launch(3);
+    BOOST_TEST(c.stops_with(3, "initial state differs"));
+}
+
+BOOST_AUTO_TEST_CASE(a_small_difference_is_a_warning) {
+    bank c{{100, 100, 99}};
+    c.launch_all();
+    BOOST_TEST(c.has_caught_up(3));
+    BOOST_TEST(c.was_told("initial state may differ"));
+}
+
+BOOST_AUTO_TEST_CASE(the_clusters_of_earlier_releases_refuse_nobody) {
+    using quorate::driver::state_summary;
+    quorate::driver::initial_state const seeded{.summary = state_summary{5000, 1, 0}};
+    std::uint64_t seed = 1;
+    for (int i = 0; i != 1000; ++i) {
+        quorate::incarnation const store{quorate::codecs::splitmix64(seed),
+                                         quorate::codecs::splitmix64(seed)};
+        auto const old = quorate::driver::cluster_of(store);
+        BOOST_REQUIRE(!seeded.check_joining(old) && !seeded.check_replay(old));
+        BOOST_REQUIRE(seeded.warning(old, true) && !seeded.warning(old, false));
+        auto const empty = quorate::driver::state_tag{}.in_store(store, 0);
+        BOOST_REQUIRE(seeded.check_replay(quorate::driver::cluster_of(empty)));
+    }
+}
+
+BOOST_AUTO_TEST_SUITE_END()
