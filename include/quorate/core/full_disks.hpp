@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <quorate/core/state.hpp>
 #include <quorate/space.hpp>
 #include <variant>
@@ -38,6 +39,31 @@ disk_level note_disk_levels(state<Rules>& s, F level_of) {
         l->peers[at].is_spared =
             allowed < worst && (s.is_self(at) ? needed : allowed) < level_at(at);
     return needed;
+}
+
+/// What becomes of a full member that would accept this node's snapshot
+/// (rule: full-members-take-smaller-snapshots).
+enum class full_member_outlook : std::uint8_t {
+    waits,
+    gets_snapshot,  ///< and no entries instead
+    /// The log still reaches it. It has applied all that it shares with this log, and no entry of
+    /// this term has replaced the rest.
+    stranded,
+};
+template <class Rules>
+full_member_outlook outlook_of(state<Rules> const& s, node_id id) {
+    auto const* const l = std::get_if<leader>(&s.office);
+    auto const base = s.log.base().index;
+    for (std::size_t at = 0; l && at < l->peers.size(); ++at) {
+        if (s.voters.members()[at].id != id || id == s.self.id) continue;
+        auto const& p = l->peers[at];
+        if (p.mode == peer_mode::replicate ? p.next <= base : p.match < base)
+            return full_member_outlook::gets_snapshot;
+        bool const is_stranded = p.is_spared && base <= p.match && p.match <= p.applied &&
+                                 p.match < l->blank && l->blank <= s.commit;
+        return is_stranded ? full_member_outlook::stranded : full_member_outlook::waits;
+    }
+    return full_member_outlook::waits;
 }
 
 }  // namespace quorate::inline v1::core

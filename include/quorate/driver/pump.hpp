@@ -10,6 +10,7 @@
 #include <optional>
 #include <quorate/codecs/match.hpp>
 #include <quorate/core/effects.hpp>
+#include <quorate/core/full_disks.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/core/raft.hpp>
 #include <quorate/core/term_history.hpp>
@@ -212,25 +213,18 @@ public:
         if (needed != disk_level::low || waiters_.full().empty()) return needed;
         return raft_->note_disk_levels([this](node_id id) {
             auto const level = waiters_.disk_level_of(id);
-            return level == disk_level::full && gets_snapshot(id) ? disk_level::low : level;
+            return level == disk_level::full &&
+                           outlook_of(id) == core::full_member_outlook::gets_snapshot
+                       ? disk_level::low
+                       : level;
         });
     }
-    /// Whether a full member asks for a snapshot, but gets none because this leader's log still
-    /// reaches it. It has applied all that it shares with this log, and no entry of this term has
-    /// replaced the rest (rule: full-members-take-smaller-snapshots).
+    /// Whether a full member asks for a snapshot, but is stranded; see core::full_member_outlook.
     bool has_stranded_member() const {
-        auto const& s = raft_->state();
-        auto const* const l = std::get_if<core::leader>(&s.office);
-        if (!l || waiters_.full().empty() || s.commit < l->blank) return false;
-        for (std::size_t at = 0; at < l->peers.size(); ++at) {
-            auto const& p = l->peers[at];
-            if (p.is_spared && s.log.base().index <= p.match && p.match <= p.applied &&
-                p.match < l->blank &&
-                waiters_.full().accepts_snapshot(s.voters.members()[at].id,
-                                                 s.snapshot.digest.bytes))
-                return true;
-        }
-        return false;
+        return !waiters_.full().empty() &&
+               std::ranges::any_of(raft_->state().voters.members(), [&](member_id m) {
+                   return outlook_of(m.id) == core::full_member_outlook::stranded;
+               });
     }
     /// See raft::note_queued_snapshots().
     template <class F>
@@ -323,21 +317,11 @@ private:
         auto const& c = *raft_->configuration();
         return c.is_member(m.to) && (c.target ? *c.target : c.current).placement_of(m.to.id).spare;
     }
-    /// Whether a full member accepts this leader's snapshot, and would get no entries instead
-    /// (rule: full-members-take-smaller-snapshots). Precondition: this node leads.
-    bool gets_snapshot(node_id id) const {
-        assert(raft_->current_role() == role::leader);
+    core::full_member_outlook outlook_of(node_id id) const {
         auto const& s = raft_->state();
-        if (id == s.self.id || !waiters_.full().accepts_snapshot(id, s.snapshot.digest.bytes))
-            return false;
-        auto const& peers = std::get<core::leader>(s.office).peers;
-        auto const base = raft_->base().index;
-        for (std::size_t at = 0; at < peers.size(); ++at) {
-            if (s.voters.members()[at].id != id) continue;
-            auto const& p = peers[at];
-            return p.mode == core::peer_mode::replicate ? p.next <= base : p.match < base;
-        }
-        return false;
+        return waiters_.full().accepts_snapshot(id, s.snapshot.digest.bytes)
+                   ? core::outlook_of(s, id)
+                   : core::full_member_outlook::waits;
     }
     /// Heartbeats do not count: they name no more than this node has acknowledged.
     void note_leader_commit(message const& m) {

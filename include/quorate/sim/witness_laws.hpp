@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <quorate/codecs/reader.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/message.hpp>
 #include <quorate/quorum_system.hpp>
@@ -34,7 +35,14 @@ bool decides_without(slot_set witnesses, Quorum const& q) {
 /// O30: whether a parcel has a command, a result or a part of a state. A snapshot's head is none,
 /// and neither are its terms.
 inline bool carries_data(parcel const& p) {
-    if (std::holds_alternative<messages::snapshot_offer>(p.message.body)) return false;
+    if (auto const* const offer = std::get_if<messages::snapshot_offer>(&p.message.body)) {
+        reader in{p.body.view()};
+        while (in.remaining() != 0)
+            if (offer->snapshot.at.term.value < in.u64() ||
+                offer->snapshot.at.index.value < in.u64())
+                return true;
+        return !in.ok();
+    }
     if (auto const* const chunk = std::get_if<messages::chunk_reply>(&p.message.body))
         return chunk->number < chunk->snapshot.digest.chunks;
     bool has_command = false;
