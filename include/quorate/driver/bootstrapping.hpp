@@ -162,8 +162,8 @@ private:
 };
 
 /// Whether the node was stopped after it had bound its store to its own cluster, and before it had
-/// a log. A log that was lost is empty, too, but its node was a member (rule:
-/// lost-log-has-no-vote).
+/// a log. A log that was lost is empty, too, but its node was a member
+/// (rule: lost-log-has-no-vote).
 inline bool was_cut_off(recovered_log const& log) {
     auto const& id = log.identity;
     bool const has_log = log.base.index < log.last || log.base.index;

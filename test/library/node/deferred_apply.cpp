@@ -26,8 +26,6 @@ BOOST_AUTO_TEST_SUITE(node_deferred_apply)
 
 using namespace quorate_test;
 
-namespace {
-
 struct batch {
     std::function<void()> work;
     quorate::turn_done done;
@@ -83,8 +81,6 @@ struct one_pending {
     outcome_of_call<std::int64_t> written;
     embedded_cluster<handing> c{[this](std::uint64_t) { return make(); }, 1};
 };
-
-}  // namespace
 
 BOOST_FIXTURE_TEST_CASE(queries_and_snapshots_wait_and_a_second_call_does_nothing, one_pending) {
     outcome_of_call<std::int64_t> answer;
