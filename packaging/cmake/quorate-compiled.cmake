@@ -84,10 +84,8 @@ endif()
 function(quorate_add_compiled_part name)
     cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "HEADERS;SEPARATE;LINK")
     add_library(quorate_${name} STATIC EXCLUDE_FROM_ALL)
-    # With an alias, install(EXPORT) would refuse each library that links it.
-    add_library(quorate::${name} INTERFACE IMPORTED GLOBAL)
-    set_target_properties(quorate::${name} PROPERTIES
-        INTERFACE_LINK_LIBRARIES quorate_${name} SYSTEM OFF)
+    add_library(quorate::${name} ALIAS quorate_${name})
+    set_property(GLOBAL APPEND PROPERTY QUORATE_COMPILED_PARTS ${name})
     foreach(header IN LISTS arg_HEADERS)
         string(REGEX REPLACE "\\.hpp$" ".cpp" source "${header}")
         string(REPLACE "/" "-" source "${source}")
@@ -133,3 +131,34 @@ quorate_add_compiled_part(serve_groups_tls HEADERS quorate/service/groups/tls_sr
     quorate/service/groups/tls_catalog_src.hpp
     SEPARATE SERVE_GROUPS COMPILATION HOST CATALOG
     LINK quorate::service $<TARGET_NAME_IF_EXISTS:OpenSSL::SSL>)
+
+# install(EXPORT) refuses a library that links a part, because the parts are in no export set. But
+# it copies a name inside a generator expression unchanged, and find_package(quorate) defines that
+# name for the library's users. So this turns quorate::NAME into the equivalent $<1:quorate::NAME>
+# in all link interfaces. Imported targets could be exported too, but would break $<TARGET_FILE>,
+# $<TARGET_OBJECTS> and ALIASED_TARGET.
+function(quorate_export_parts_by_name directory)
+    get_property(parts GLOBAL PROPERTY QUORATE_COMPILED_PARTS)
+    list(JOIN parts "|" parts)
+    get_property(targets DIRECTORY "${directory}" PROPERTY BUILDSYSTEM_TARGETS)
+    foreach(target IN LISTS targets)
+        get_property(links TARGET ${target} PROPERTY INTERFACE_LINK_LIBRARIES)
+        if(links MATCHES "quorate::(${parts})")
+            list(TRANSFORM links REPLACE "quorate::[a-z_]+" "$<1:\\0>"
+                REGEX "^(.<(LINK_ONLY|INSTALL_INTERFACE):)*quorate::(${parts})>*$")
+            set_property(TARGET ${target} PROPERTY INTERFACE_LINK_LIBRARIES "${links}")
+        endif()
+    endforeach()
+    get_property(children DIRECTORY "${directory}" PROPERTY SUBDIRECTORIES)
+    foreach(child IN LISTS children)
+        quorate_export_parts_by_name("${child}")
+    endforeach()
+endfunction()
+
+# Without quorate's package, a parent project can only put the parts into its own export set.
+get_target_property(quorate_is_imported quorate::quorate IMPORTED)
+if(quorate_is_imported OR (QUORATE_INSTALL AND NOT PROJECT_IS_TOP_LEVEL))
+    cmake_language(DEFER DIRECTORY "${CMAKE_SOURCE_DIR}"
+        CALL quorate_export_parts_by_name "${CMAKE_SOURCE_DIR}")
+endif()
+unset(quorate_is_imported)
