@@ -21,7 +21,8 @@ namespace quorate::inline v1 {
 /// the handler. All of this is called on the executor only. Nothing here fails.
 ///
 /// `static constexpr bool counts_sleep = true` says that it goes on while the machine sleeps.
-/// Leases need that (quorums/leased.hpp).
+/// Leases need that (quorums/leased.hpp), and a clock that runs at the rate of real time. Another
+/// clock may have `instant now_with_sleep() const`, by which a node then measures the age of reads.
 template <class C>
 concept clock = std::copy_constructible<C> && requires(C& c) {
     { c.now() } -> std::same_as<instant>;

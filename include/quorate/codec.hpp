@@ -30,6 +30,9 @@
 ///     void encode(quorate::writer&) const;
 ///     static std::optional<T> decode(quorate::reader&);  // total: nothing for bytes that are no T
 ///
+/// A hook's bytes may lie between those of other values, and may arrive in pieces (`reader`). The
+/// decoded value must own its data.
+///
 /// A type must be default-initializable, and must not contain itself except inside a hook. All
 /// values of an enum are accepted unless argument-dependent lookup finds `bool is_known(E)`. The
 /// encoding is little-endian, of fixed width and independent of memory layout. doc/commands.md has

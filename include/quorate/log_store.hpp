@@ -47,6 +47,9 @@
 /// reset takes them along. A node that forgot that it has arrived would wait until a leader says it
 /// again, and where all nodes wait, there is never a leader (rule: arrived-before-campaign; Z67).
 ///
+/// The bytes that `load` and `read` return must never change, because the node may keep them. While
+/// a store is open, another `open` of its data must fail with `store_locked`.
+///
 /// A log that was compacted or reset begins behind its *base*. The store keeps what a node needs of
 /// the entries before: the id of the last one, and the configuration that was in force there
 /// (rule: base-keeps-its-configuration). It frees the space of the others when that delays nobody.
@@ -159,8 +162,8 @@ concept log_reader = requires(S& s, log_index i, std::uint32_t entries_max, std:
     // The same from the disk, blocking. If i is not in the durable log any more, it gives no
     // entries and no failure. Entries that cannot be read are a failure, never missing in silence.
     { s.read(i, entries_max, bytes_max, out) } -> std::same_as<failure>;
-    // A hint: nobody needs the entries up to i in memory any more, since they are applied here and
-    // every follower holds them.
+    // A hint: the entries up to i are applied, and need not stay in memory once they are durable.
+    // Until then `load` must return them, because other nodes can commit an entry first.
     { s.release(i) } -> std::same_as<void>;
 };
 

@@ -22,6 +22,7 @@
 /// others cost nothing, and neither do events that later versions add. It is called on the node's
 /// strand, in the middle of its work. So it must not wait, and must not throw: an exception ends
 /// the program. It may call the node. References in an event are valid during the call.
+/// `for_group` and `attach_to_host` (host_options::observer) must not throw either.
 namespace quorate::inline v1::events {
 
 /// The node has gone on from `idle` towards `stopped`.
@@ -156,6 +157,7 @@ struct failed {
 /// The node starts with a state machine that was passed to it, but that would be replaced by a
 /// default-constructed one when a snapshot is loaded (snapshottable_machine). Reported once. An
 /// observer without a function for this event receives it as a `notice`.
+/// It also reports that snapshots may lack the log's file policy (doc/own_policies.md).
 struct machine_warning : notice {
     node_id id;  ///< this node or host
 };

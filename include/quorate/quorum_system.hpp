@@ -28,6 +28,10 @@
 /// only how writes commit becomes a system by `elected_by_dual` or `elected_by_both`
 /// (quorums/dual.hpp).
 ///
+/// A type that has `is_quorum` beside `commits` and `elects` must answer all three alike. The
+/// encoding and `==` must cover all that affects an answer or the lease. Other bytes may follow the
+/// encoding.
+///
 /// Members are bound to slots 0, 1, 2, ... in the order of `members()`, and the argument is a set
 /// of slots. That is fast, and a node that is no member has no slot, so it cannot count. A slot is
 /// local to one value and never an identity: systems of two configurations are compared by node

@@ -30,6 +30,9 @@
 /// (rule: whole-or-no-snapshot). A *source* gives the chunks of one snapshot, to a machine or to
 /// another node. It pins that snapshot: `remove` leaves it alone as long as a source of it lives.
 ///
+/// A snapshot is identified by its entry and its digest. If one is finished again, it replaces a
+/// damaged copy. The bytes of a chunk are valid only during `write`.
+///
 /// A store may have `static constexpr std::uint32_t chunk_bytes`: the size in which this node hands
 /// it the state. Without that it is `chunk_bytes_default`. Those of a snapshot that another node
 /// made have the size that they have there.

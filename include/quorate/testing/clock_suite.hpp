@@ -5,6 +5,7 @@
 
 #include <array>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/strand.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <chrono>
@@ -155,7 +156,8 @@ public:
             if (!findings.empty()) return;  // the others would wait for times that never come
             for (auto scenario :
                  {&clock_scenarios::firing, &clock_scenarios::order, &clock_scenarios::endings,
-                  &clock_scenarios::queued, &clock_scenarios::periodic}) {
+                  &clock_scenarios::queued, &clock_scenarios::periodic, &clock_scenarios::distant,
+                  &clock_scenarios::on_strand}) {
                 (this->*scenario)(p);
                 p.end_scenario();
             }
@@ -177,6 +179,51 @@ private:
         expect(p.reach(at), "now: must advance when time passes");
         expect(copy.now() >= at,
                "now: must never go back, also when read from a copy of the clock");
+        expect(keeps_pace([&] { return clock_.now(); }),
+               "now: must advance as fast as time passes; check its unit");
+        if constexpr (requires(Clock const& c) { instant{c.now_with_sleep()}; })
+            expect(keeps_pace([&] { return instant{clock_.now_with_sleep()}; }),
+                   "now_with_sleep: must advance as fast as time passes; check its unit");
+    }
+    /// One good measurement suffices, because a busy host may oversleep.
+    template <class Read>
+    bool keeps_pace(Read read) {
+        for (int steps = 10; steps <= 640; steps *= 2) {
+            auto const before = read();
+            advance_(steps * step);
+            auto const passed = read() - before;
+            if (steps * step * 3 / 4 <= passed && passed <= steps * step * 3 / 2) return true;
+        }
+        return false;
+    }
+
+    /// A node moves its timer to an earlier deadline whenever it gets more urgent work.
+    void distant(probe& p) {
+        timer t{clock_, p.context.get_executor()};
+        auto& late = p.make_wait();
+        auto& soon = p.make_wait();
+        p.wait(t, p.now() + std::chrono::milliseconds{1LL << 32U} + step, late);
+        p.reach(p.now() + 2 * step);
+        p.run();
+        expect(late.calls == 0, "async_wait: a deadline in 50 days must not overflow");
+        p.wait(t, p.now() + step, soon);
+        expect(p.run_until([&] { return soon.calls != 0; }),
+               "async_wait: must be able to move the timer to an earlier deadline");
+    }
+
+    void on_strand(probe& p) {
+        using strand = boost::asio::strand<typename probe::executor>;
+        if constexpr (clock_for<Clock, strand>) {
+            strand const own{p.context.get_executor()};
+            typename Clock::template timer<strand> t{clock_, own};
+            boost::intrusive_ptr<clock_wait> const w{&p.make_wait()};
+            t.async_wait(p.now() + step, [w, &own] {
+                ++w->calls;
+                w->off_executor = w->over || !own.running_in_this_thread();
+            });
+            expect(p.run_until([&] { return w->calls != 0; }) && !w->off_executor,
+                   "async_wait: if the executor is a strand, the handler must run on that strand");
+        }
     }
 
     void firing(probe& p) {

@@ -3,6 +3,7 @@
 #ifndef QUORATE_TESTING_CODEC_SUITE_HPP
 #define QUORATE_TESTING_CODEC_SUITE_HPP
 
+#include <algorithm>
 #include <array>
 #include <concepts>
 #include <cstddef>
@@ -12,6 +13,7 @@
 #include <quorate/codec.hpp>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/testing/finding_list.hpp>
+#include <quorate/testing/piece_source.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -62,6 +64,8 @@ public:
         if constexpr (std::equality_comparable<T> &&
                       (codecs::hooked<T> || codecs::codable_aggregate<T>))
             expect(*back == v, "round trip: the decoded value must equal the original");
+        owns_its_bytes(whole);
+        embedded(v, whole);
         cut(whole);
         lengthen(whole);
         alter(whole);
@@ -76,6 +80,31 @@ public:
     }
 
 private:
+    void owns_its_bytes(std::vector<std::byte> const& whole) {
+        auto input = whole;
+        auto const v = decode(input);
+        std::ranges::fill(input, std::byte{0xEE});
+        expect(v && encode_value(*v) == whole, "decode: the value must not point into its input");
+    }
+    /// In a snapshot, a value lies between others, and arrives in pieces.
+    void embedded(T const& v, std::vector<std::byte> const& whole) {
+        writer out;
+        out(v, v);
+        auto const reads_both = [&](reader in) {
+            T first{};
+            T second{};
+            in(first, second);
+            return in.done() && encode_value(first) == whole && encode_value(second) == whole;
+        };
+        if (!reads_both(reader{out.view()}))
+            return expect(false,
+                          "encode, decode: must work between other values; do not use the writer's "
+                          "size or the reader's done()");
+        for (std::size_t size = 1; size <= 64; ++size)
+            expect(reads_both(piece_source{out.view(), size}.open()),
+                   "decode: must work when the bytes arrive in pieces; copy each view before the "
+                   "next read, and do not use rest()");
+    }
     void cut(std::vector<std::byte> const& whole) {
         for (std::size_t size = 0; size < whole.size(); ++size)
             expect(!decode({whole.begin(), whole.begin() + static_cast<std::ptrdiff_t>(size)}),

@@ -37,6 +37,8 @@ public:
     /// If the change that fails is a write, half of it has happened, as when a disk is full.
     bool fail_halfway = false;
     errc fail_with = errc::store_io;
+    /// If the change of this number needs a descriptor, it fails with `store_shortage`.
+    std::uint64_t shortage_at = never;
     bool torn = false;  ///< half of a write has happened
     std::size_t largest_read = 0;
     bool dead = false;
@@ -45,7 +47,7 @@ public:
     void kill() {
         ++generation_;
         dead = false;
-        crash_at = fail_at = never;
+        crash_at = fail_at = shortage_at = never;
         locks_.clear();
     }
     /// How many sectors and names a power loss may take or leave.
@@ -67,6 +69,13 @@ public:
     crash_disk clone() const {
         auto copy = *this;
         static_cast<memory_disk&>(copy) = twin();
+        return copy;
+    }
+    /// A clone in which one byte is damaged. Precondition: the file has that byte.
+    crash_disk with_flipped_bit(std::string const& path, std::size_t at) const {
+        auto copy = clone();
+        auto const byte = bytes(path)[at] ^ std::byte{4};
+        copy.find(path)->write(at, {&byte, 1});
         return copy;
     }
 
@@ -134,7 +143,7 @@ public:
         return disk_->list(path, names);
     }
     failure sync_directory(std::string const& path) {
-        if (auto f = change()) return f;
+        if (auto f = change_with_descriptor()) return f;
         disk_->sync_directory(path);
         return {};
     }
@@ -160,7 +169,7 @@ public:
     }
     failure open(std::string const& path, log_stores::file_mode mode, file& out) {
         if (mode == log_stores::file_mode::create)
-            if (auto f = change()) return f;
+            if (auto f = change_with_descriptor()) return f;
         if (dead()) return gone();
         file f;
         f.disk_ = disk_;
@@ -210,6 +219,12 @@ public:
 private:
     bool dead() const { return disk_->dead || generation_ != disk_->generation_; }
     static failure gone() { return {errc::store_io, "the simulated process has crashed"}; }
+    failure change_with_descriptor() {
+        bool const is_short = disk_->changes == disk_->shortage_at;
+        if (auto f = change()) return f;
+        return is_short ? failure{errc::store_shortage, "the test allows no more open files"}
+                        : failure{};
+    }
     failure change() {
         if (dead()) return gone();
         auto const number = disk_->changes++;

@@ -10,6 +10,7 @@
 #include <quorate/log_store.hpp>
 #include <quorate/testing/log_facts.hpp>
 #include <span>
+#include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
@@ -113,6 +114,10 @@ inline constexpr crash_step everything[] = {
     sync,
     append(7, 1, 100),
     sync,
+    ballot(8),  // alone in its sync, as in an election
+    sync,
+    joined(9),
+    sync,
 };
 
 }  // namespace crash_steps
@@ -133,6 +138,7 @@ struct crash_history {
     bool forgot = false;                ///< after a clean end, the next start found another log
     failure stopped;                    ///< what an opening or a sync failed with
     bool submits = false;               ///< each sync is offered to `submit_sync` first
+    bool was_short = false;             ///< a call was repeated after `store_shortage`
 };
 
 /// Stages one record of the script in the store and in the history.
@@ -189,13 +195,19 @@ failure submit_or_sync(Store& store, crash_history const& h) {
 /// in it: then its success was told to nobody, and is no promise.
 template <class Store, class Alive>
 bool sync_all(Store& store, crash_history& h, Alive alive) {
+    auto const is_short = [&](failure const& f) {
+        return f.code == errc::store_shortage && !std::exchange(h.was_short, true);
+    };
     store.begin_sync();
-    if (!passes(store, submit_or_sync(store, h), h, alive)) return false;
+    auto synced = submit_or_sync(store, h);
+    if (is_short(synced)) synced = store.sync();
+    if (!passes(store, synced, h, alive)) return false;
     store.end_sync();
     h.promised = h.records.size();
     if constexpr (log_stores::log_maintainer<Store>)
         while (store.is_maintenance_due())
-            if (!passes(store, store.maintain(), h, alive)) return false;
+            if (auto const f = store.maintain(); !is_short(f) && !passes(store, f, h, alive))
+                return false;
     return true;
 }
 

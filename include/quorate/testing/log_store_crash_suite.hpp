@@ -33,7 +33,8 @@
 ///    it durable;
 ///  - that operation fails instead: a failed sync loses its sectors and leaves them clean, as
 ///    kernels do; of a failed write nothing has happened, or half;
-///  - power is lost there, and once more in each operation of the opening that follows.
+///  - power is lost there, and once more in each operation of the opening that follows;
+///  - that operation gets no file descriptor: after `store_shortage`, the call is repeated.
 ///
 /// A store that has `submit_sync` and passes goes through the first three once more with it. There
 /// a direct write is also refused, short, or failed by the device.
@@ -47,6 +48,8 @@ namespace quorate::inline v1::testing {
 
 struct crash_scope : strike_scope {
     std::span<crash_step const> script = crash_steps::everything;
+    /// Also flips bits of a synced log. The store must then fail, or lose at most its last sync.
+    bool bit_rot = false;
 };
 
 /// Judges what one crash left. `make` gives the store on it; `cut` takes away what is not durable.
@@ -183,6 +186,42 @@ public:
         auto&& store = make_(crash_files{d});
         static_cast<void>(store.open(crash_request_again));
     }
+    void shortages() {
+        for (std::uint64_t n = 0;; ++n) {
+            crash_disk d;
+            d.shortage_at = n;
+            auto const h = play(d);
+            if (d.changes <= n) return;
+            if (!h.was_short) continue;
+            auto const where = "no descriptor for file operation #" + std::to_string(n);
+            if (h.stopped.code == errc::store_shortage)
+                findings.add("sync, maintain: store_shortage must not be final", where);
+            d.lose_power([](std::size_t) { return false; });
+            judge(d, h, where);
+        }
+    }
+    void bit_rot() {
+        namespace step = crash_steps;
+        static constexpr crash_step script[] = {
+            step::bind, step::append(1, 2, 20), step::sync, step::ballot(2),
+            step::sync, step::append(2, 1, 20), step::sync, step::sync};
+        crash_disk whole;
+        auto const h = log_trial{make_, script}.play(whole);
+        if (h.stopped) return;
+        whole.kill();
+        for (auto const& path : whole.paths())
+            for (std::size_t at = 0; at < whole.bytes(path).size(); ++at) {
+                if (whole.bytes(path)[at] == std::byte{}) continue;  // mostly unused space
+                auto d = whole.with_flipped_bit(path, at);
+                auto&& store = make_(crash_files{d});
+                auto [r, error] = store.open(crash_request_again);
+                if (error) continue;
+                auto const facts = facts_of(store, r, error);
+                if (!error && facts != h.states.back() && facts != h.states[h.states.size() - 2])
+                    findings.add("open: must report damage as store_corrupt, not as another log",
+                                 path + ": the suite flipped a bit of byte " + std::to_string(at));
+            }
+    }
 
     crash_findings findings;
     bool submits = false;  ///< see crash_history
@@ -200,6 +239,8 @@ std::vector<std::string> log_store_crash_suite(Make make, crash_scope const& sco
     static_assert(check_log_store<store>());
     log_trial<Make> trial{make, scope.script};
     auto done = strike_everywhere(trial, scope);
+    if (trial.findings.list().empty()) trial.shortages();
+    if (scope.bit_rot) trial.bit_rot();
     if constexpr (log_stores::log_submitter<store>) {
         auto once = scope;
         once.second_crashes = false;  // an opening submits nothing

@@ -28,6 +28,8 @@ namespace quorate::inline v1::testing {
 template <log_store Store>
 class log_store_probe {
 public:
+    using store_type = Store;
+
     log_store_probe(Store& store, std::string name, finding_list& findings)
         : store_{store}, name_{std::move(name)}, findings_{findings} {}
 
@@ -52,8 +54,21 @@ public:
     }
     void sync() {
         store_.begin_sync();
+        finish_sync();
+    }
+    void finish_sync() {
         expect(!store_.sync(), "sync: must succeed");
         store_.end_sync();
+        if constexpr (log_stores::log_maintainer<Store>) {
+            for (int i = 0; i < 100'000 && store_.is_maintenance_due(); ++i)
+                expect(!store_.maintain(), "maintain: must succeed");
+            expect(!store_.is_maintenance_due(), "maintain: must come to an end");
+        }
+    }
+    /// A node syncs a change only if the store reports it.
+    void sync_after(std::string const& call) {
+        expect(store_.staged(), ("staged() must report unsynced changes after " + call).c_str());
+        sync();
     }
     /// The entries from memory, or else from the disk; they are checked.
     std::vector<log_id> fetch(log_index first, log_index last, std::uint32_t entries_max,
@@ -61,11 +76,18 @@ public:
         std::vector<log_id> found;
         for (auto i = first; i <= last;) {
             entry_runs runs;
-            if (store_.load(i, entries_max, bytes_max, runs) == 0) {
+            auto const loaded = store_.load(i, entries_max, bytes_max, runs);
+            if (loaded == 0) {
                 expect(runs.empty(), "load: must add no entries when it returns 0");
                 expect(!store_.read(i, entries_max, bytes_max, runs), "read: must succeed");
             }
             auto const got = take(i, runs, entries_max, found);
+            expect(loaded == 0 || loaded == got,
+                   "load: must return the number of entries it added");
+            std::uint64_t bytes = 0;
+            for (auto const& r : runs) bytes += r.bytes.size();
+            expect(got <= 1 || bytes <= bytes_max,
+                   "load and read must not exceed bytes_max, except with a single entry");
             if (got == 0) return found;
             i = i + got;
         }
@@ -119,8 +141,7 @@ void identity(P p) {
     p.expect(first.last == log_index{} && first.terms.empty() && first.ballot == ballot{},
              "a new store must be empty");
     p.store().bind_cluster({5, 6});
-    p.expect(p.store().staged(), "staged() must report unsynced changes after bind_cluster");
-    p.sync();
+    p.sync_after("bind_cluster");
     p.expect(!p.store().staged(),
              "staged() must report no unsynced changes after everything was synced");
     p.store().close();
@@ -145,11 +166,17 @@ void ballots(P p) {
     p.store().truncate_after({1});
     p.sync();
     p.store().truncate_after({0});
-    p.sync();
+    p.sync_after("truncate_after");
     auto const r = p.reopen();
     p.expect(r.ballot == ballot{{6}, {{4}, {4, 4}}},
              "a truncation must keep the saved term and vote");
     p.expect(r.last == log_index{} && r.terms.empty(), "truncate_after(0) must leave an empty log");
+    for (auto const& b : {ballot{{7}, {}}, ballot{{7}, {{2}, {8, 9}}}}) {
+        p.store().save_ballot(b);
+        p.sync_after("save_ballot");
+        p.expect(p.reopen().ballot == b,
+                 "save_ballot: must store a term without a vote, and a later vote in that term");
+    }
 }
 
 template <class P>
@@ -158,14 +185,13 @@ void joined(P p) {
              "open must report joined = 0 until save_joined is called");
     p.append({1}, {1}, 4);
     p.store().save_joined({3});
-    p.expect(p.store().staged(), "staged() must report unsynced changes after save_joined");
     p.sync();
     p.store().truncate_after({1});
     p.sync();
     p.expect(p.reopen().joined == log_index{3},
              "a truncation must not change the index passed to save_joined, which open reports");
     p.store().save_joined({1});
-    p.sync();
+    p.sync_after("save_joined");
     p.expect(p.reopen().joined == log_index{1},
              "open must report in `joined` the index last passed to save_joined");
     p.expect(p.reopen().joined == log_index{1},
@@ -183,6 +209,8 @@ void entries(P p) {
     p.sync();
     p.expect(p.fetch({1}, {212}, 7, 1U << 20U).size() == 212,
              "all entries must be readable, a few at a time");
+    p.expect(p.fetch({1}, {212}, 1000, 500).size() == 212,
+             "all entries must be readable with a small byte limit");
     p.expect(p.read({1}, 1000, 1U << 20U).size() == 212, "read must return all synced entries");
     p.expect(p.read({213}, 5, 1000).empty(),
              "read: must succeed and return no entries for an index after the last entry");
@@ -199,7 +227,8 @@ void entries(P p) {
     p.expect(r.last == log_index{212} && r.terms == terms,
              "open must report the last index, and each term in the log with its first index");
     p.expect(r.configurations.size() == 1 && r.configurations[0].at == log_id{{2}, {11}} &&
-                 r.configurations[0].payload.size() == 33,
+                 std::ranges::equal(r.configurations[0].payload.view(),
+                                    P::run({2}, {11}, 1, 33).bytes.view().last(33)),
              "open must report each configuration (membership) entry of the log, with its bytes");
     p.expect(p.fetch({1}, {212}, 1000, 1U << 20U).size() == 212,
              "all entries must be readable after reopening");
@@ -343,8 +372,7 @@ void resets(P p) {
     auto const above = make_base({{3}, {30}});
     p.store().reset_to(above);  // while the sync runs
     p.append({3}, {31}, 2);
-    p.expect(!p.store().sync(), "sync: must succeed");
-    p.store().end_sync();
+    p.finish_sync();
     entry_runs runs;
     p.expect(p.store().load({10}, 5, 1000, runs) == 0,
              "load: must return 0 entries for an index that reset_to removed");
@@ -361,7 +389,7 @@ void resets(P p) {
              "a reset must keep the saved term and vote, and the index passed to save_joined");
     auto const below = make_base({{2}, {7}});
     p.store().reset_to(below);
-    p.sync();
+    p.sync_after("reset_to");
     p.append({3}, {8}, 1);
     p.sync();
     p.expect(p.read({31}, 5, 1000).empty() && p.read({8}, 5, 1000).size() == 1,
@@ -378,18 +406,138 @@ void gathering(P p) {
     p.append({1}, {1}, 1);
     p.store().begin_sync();
     p.append({1}, {2}, 1);  // while the sync runs
-    p.expect(!p.store().sync(), "sync: must succeed");
-    p.store().end_sync();
+    p.finish_sync();
     p.expect(p.store().staged(),
              "staged() must report unsynced changes after a change during a sync");
     p.expect(p.fetch({1}, {2}, 9, 1000).size() == 2,
              "appended entries must be readable before they are synced");
+    p.store().release({2});
+    p.expect(p.fetch({2}, {2}, 1, 1000).size() == 1,
+             "release: must keep entries that are not synced yet");
     p.sync();
     p.store().release({2});
     p.expect(p.fetch({1}, {2}, 9, 1000).size() == 2,
              "entries must still be readable after release(), from memory or disk");
     p.sync();
     p.expect(p.reopen().last == log_index{2}, "all synced entries must survive reopening");
+}
+
+/// A new leader replaces entries, of which some are being synced.
+template <class P>
+void new_leader(P p) {
+    static_cast<void>(p.open());
+    p.append({1}, {1}, 2);
+    p.store().append(P::run({1}, {3}, 1, 33, entry_kind::configuration));
+    p.sync();
+    entry_runs held;
+    p.expect(!p.store().read({1}, 1, 1000, held), "read: must succeed");
+    p.append({1}, {4}, 2);
+    p.store().begin_sync();
+    ballot const vote{{2}, {{2}, {2, 2}}};
+    p.store().save_ballot(vote);
+    p.store().truncate_after({2});
+    p.append({2}, {3}, 1);
+    p.finish_sync();
+    std::vector<log_id> const tail{{{2}, {3}}};
+    p.expect(p.fetch({3}, {3}, 9, 1000) == tail,
+             "end_sync: must not undo a truncation that was staged during the sync");
+    p.sync();
+    p.expect(p.read({3}, 9, 1000) == tail,
+             "read must not return entries that truncate_after removed");
+    for (auto const& run : held)
+        p.expect(check_run(run.first, run.count, run.bytes).has_value(),
+                 "read: later calls must not change the bytes that it returned");
+    auto const r = p.reopen();
+    p.expect(r.ballot == vote, "save_ballot: must also work during a sync");
+    p.expect(r.configurations.empty(), "open: must not report a truncated configuration");
+    p.store().bind_cluster({5, 6});
+    p.store().save_ballot({{3}, {}});
+    p.store().reset_to(make_base({{3}, {2}}));
+    p.sync();
+    auto const reset = p.reopen();
+    p.expect(reset.last == log_index{2}, "reset_to: must also drop the entries after its base");
+    p.expect(reset.identity.cluster == cluster_id{5, 6}, "reset_to: must keep the cluster ID");
+}
+
+template <class P>
+void large_values(P p) {
+    static_cast<void>(p.open());
+    constexpr std::uint64_t large = (std::uint64_t{1} << 40U) - 2;
+    ballot const vote{{large}, {{large}, {~large, ~large - 1}}};
+    p.store().save_ballot(vote);
+    p.store().reset_to(make_base({{large}, {large}}));
+    p.sync();
+    p.append({large}, {large + 1}, 2, 70'000);
+    p.store().save_joined({large});
+    p.sync();
+    auto const r = p.reopen();
+    p.expect(r.ballot == vote && r.joined.value == large && r.last.value == large + 2 &&
+                 r.base == log_id{{large}, {large}},
+             "terms, indexes and IDs must be stored with 64 bits");
+    p.expect(p.fetch({large + 1}, {large + 2}, 9, 1U << 20U).size() == 2,
+             "entries of more than 64 KiB must be readable");
+    if constexpr (log_stores::bounded_log<typename P::store_type>) {
+        auto const before = p.store().quota().used;
+        p.store().compact_to(make_base({{large}, {large + 2}}));
+        p.sync();
+        p.expect(before == 0 || p.store().quota().used < before,
+                 "quota: must not count compacted entries, or the node rejects writes for ever");
+    }
+}
+
+template <class P>
+void commit_and_repair(P p) {
+    static_cast<void>(p.open());
+    ballot const vote{{2}, {{2}, {2, 2}}};
+    p.store().bind_cluster({5, 6});
+    p.store().save_ballot(vote);
+    p.append({1}, {1}, 5);
+    p.sync();
+    log_index commit;
+    if constexpr (log_stores::commit_keeper<typename P::store_type>) {
+        p.store().save_commit(commit = {3});
+        p.expect(!p.store().staged(), "save_commit: must not make staged() true");
+    }
+    p.append({1}, {6}, 2);
+    p.sync();
+    auto const before = p.reopen();
+    p.expect(before.commit <= commit, "open: `commit` must not exceed what save_commit got");
+    p.store().close();
+    auto const base = make_base({{1}, {4}});
+    open_request request{open_mode::must_exist, {3}, {9, 9}};
+    request.refuse_repair = [](auto const&, auto const&) { return failure{}; };
+    request.anew = &base;
+    auto const [opened, refused] = p.store().open(request);
+    if (refused) return;
+    for (auto const& r : {opened, p.reopen()}) {
+        p.expect(r.last == before.last || r.joined == in_repair,
+                 "open: a store that drops entries for `anew` must report joined = in_repair, also "
+                 "after reopening");
+        p.expect(r.ballot == vote && r.identity == before.identity && before.start < r.start,
+                 "open: `anew` must keep the term, the vote, the IDs and the count of opens");
+    }
+}
+
+/// Each append comes while the previous one is submitted.
+template <class P>
+void submissions(P p) {
+    static_cast<void>(p.open());
+    if constexpr (log_stores::log_submitter<typename P::store_type>) {
+        auto& store = p.store();
+        for (std::uint64_t i = 1; i <= 6; ++i) {
+            store.begin_sync();
+            bool const is_submitted = 1 < i && store.submits() && store.submit_sync(-1);
+            p.append({1}, {i}, 1);
+            if constexpr (log_stores::log_overlapper<typename P::store_type>)
+                if (is_submitted) static_cast<void>(store.submit_next_sync(-1));
+            if (!is_submitted || !store.confirm_sync())
+                p.expect(!store.sync(), "sync: must succeed");
+            store.end_sync();
+        }
+        p.sync();
+        p.expect(p.reopen().last == log_index{6} && p.fetch({1}, {6}, 9, 1000).size() == 6,
+                 "submit_sync, submit_next_sync: all entries must survive reopening");
+    }
 }
 
 }  // namespace log_store_cases
@@ -415,6 +563,10 @@ std::vector<std::string> log_store_suite(Make make) {
     on_fresh("compaction", log_store_cases::compactions<probe>);
     on_fresh("reset_to", log_store_cases::resets<probe>);
     on_fresh("appending during a sync", log_store_cases::gathering<probe>);
+    on_fresh("a change of leader", log_store_cases::new_leader<probe>);
+    on_fresh("large values", log_store_cases::large_values<probe>);
+    on_fresh("save_commit and repair", log_store_cases::commit_and_repair<probe>);
+    on_fresh("submitted syncs", log_store_cases::submissions<probe>);
     return found.findings;
 }
 

@@ -6,6 +6,7 @@
 #include <exception>
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
+#include <quorate/types.hpp>
 #include <string>
 #include <vector>
 
@@ -21,19 +22,25 @@ template <class O>
 std::vector<std::string> observer_suite(O o) {
     std::vector<std::string> findings;
     int heard = 0;
-    auto const tell = [&](char const* name, auto const& event) {
-        if constexpr (events::heard_by<O, decltype(event)>) {
-            ++heard;
-            try {
-                o.on(event);
-            } catch (std::exception const& e) {
-                findings.push_back(std::string{name} +
-                                   ": the observer's on() must not throw, but threw: " + e.what());
-            } catch (...) {
-                findings.push_back(std::string{name} + ": the observer's on() must not throw");
-            }
+    auto const attempt = [&](std::string const& what, auto call) {
+        try {
+            call();
+        } catch (std::exception const& e) {
+            findings.push_back(what + " must not throw, but threw: " + e.what());
+        } catch (...) {
+            findings.push_back(what + " must not throw");
         }
     };
+    auto const tell = [&]<class Event>(std::string const& name, Event const& event) {
+        if constexpr (events::heard_by<O, Event>) {
+            ++heard;
+            attempt(name + ": the observer's on()", [&] { o.on(event); });
+        } else if constexpr (requires(O& other, Event& own) { other.on(own); }) {
+            findings.push_back(name + ": the observer's on() must take its event as const&");
+        }
+    };
+    if constexpr (observer<O> && requires { o.attach_to_host(); })
+        attempt("attach_to_host:", [&] { O(o).attach_to_host(); });
     failure const none;
     failure const full{errc::store_full, "the log: no space left on device"};
     peer_identity const stranger;  // of which nothing is known
@@ -62,6 +69,8 @@ std::vector<std::string> observer_suite(O o) {
     tell("work_stalled", events::work_stalled{{true, false}});
     tell("exposure_changed", events::exposure_changed{true});
     tell("overloaded", events::overloaded{1});
+    if constexpr (requires { o.for_group(group_id{1}); })
+        attempt("for_group:", [&] { static_cast<void>(o.for_group(group_id{1})); });
     if (heard == 0)
         findings.push_back(
             "the observer handles no event: it needs a public on(event const&) for at least one "

@@ -4,6 +4,8 @@
 #define QUORATE_TESTING_QUORUM_SUITE_HPP
 
 #include <algorithm>
+#include <array>
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/reader.hpp>
@@ -13,6 +15,7 @@
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/lease.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/testing/finding_list.hpp>
@@ -27,6 +30,7 @@
 ///
 /// Give it each value that your clusters use. Up to 16 members every set is asked about, and the
 /// answer is a proof. Beyond that, sets are drawn from `seed`, and the answer is a search.
+/// `commit_index` always gets a sample.
 namespace quorate::inline v1::testing {
 
 /// Asks one system, and notes what it does wrong.
@@ -75,16 +79,41 @@ public:
             expect((tree->members() - slot_set::first(count_)).empty(),
                    "gates: the threshold rules that describe the system must refer only to its "
                    "members");
-            auto const agree = [&](slot_set s) {
+            for_sets([&](slot_set s) {
                 expect(
                     tree->decides(s) == quorums::decides(q_, which, s),
                     "gates: its threshold rules must accept the same node sets as the system does");
-            };
-            if (count_ > quorums::truth_table::members_max)
-                for (int i = 0; i < 20000; ++i) agree(slot_set{draw() & draw_mask()});
-            else
-                for (std::uint64_t s = 0; s < std::uint64_t{1} << count_; ++s) agree(slot_set{s});
+            });
         }
+    }
+    /// The laws of a symmetric system are checked only for its commit quorums.
+    void symmetry() {
+        if (quorums::split_quorum_rule<Q> && quorums::is_symmetric(q_))
+            for_sets([&](slot_set s) {
+                expect(commits(q_, s) == elects(q_, s),
+                       "symmetric: if commits and elects differ, it must return false, and the "
+                       "type must have no is_quorum");
+            });
+    }
+    void commit_index() {
+        std::array<std::uint64_t, quorum_members_max> indexes{};
+        auto const held = [&](std::size_t slot) { return indexes[slot]; };
+        auto const is_committed = [&](std::uint64_t index) {
+            slot_set holders;
+            for (std::size_t slot = 0; slot < count_; ++slot)
+                if (index <= held(slot)) holders.insert(slot);
+            return commits(q_, holders);
+        };
+        if constexpr (requires {
+                          { q_.commit_index(held) } -> std::same_as<std::uint64_t>;
+                      })
+            for (std::uint64_t i = 0; i < 500; ++i) {
+                // Small ranges give ties, and large ones exceed 32 bits.
+                for (auto& index : indexes) index = draw() >> (i % 2 == 0 ? 62U : 8U);
+                auto const found = q_.commit_index(held);
+                expect(is_committed(found) && !is_committed(found + 1),
+                       "commit_index: must return the highest index that a commit quorum holds");
+            }
     }
     void encoding() {
         writer out;
@@ -96,10 +125,20 @@ public:
         expect(*back == q_, "encoding: the decoded value must equal the original");
         expect(std::ranges::equal(back->members(), q_.members()),
                "encoding: a decoded value must list its members in the same order");
+        expect(quorums::lease_of(*back) == quorums::lease_of(q_),
+               "encoding: a decoded value must have the same lease");
+        for_sets([&](slot_set s) {
+            expect(commits(*back, s) == commits(q_, s) && elects(*back, s) == elects(q_, s),
+                   "encoding: a decoded value must have the same quorums");
+        });
         writer again;
         quorums::encode_quorum(again, *back);
         expect(std::ranges::equal(out.view(), again.view()),
                "encoding: equal values must encode to the same bytes");
+        again.u64(0);
+        reader longer{again.view()};
+        expect(quorums::decode_quorum<Q>(longer) == back && longer.remaining() == 8,
+               "encoding: decode must accept further bytes after the value, and leave them unread");
         for (std::size_t size = 0; size < out.size(); ++size) {
             reader part{out.view().first(size)};
             auto const cut = quorums::decode_quorum<Q>(part);
@@ -113,6 +152,13 @@ public:
     }
 
 private:
+    template <class F>
+    void for_sets(F check) {
+        if (count_ > quorums::truth_table::members_max)
+            for (int i = 0; i < 20000; ++i) check(slot_set{draw() & draw_mask()});
+        else
+            for (std::uint64_t s = 0; s < std::uint64_t{1} << count_; ++s) check(slot_set{s});
+    }
     /// Checks that no bytes make a value that breaks its own contract: what is decoded encodes to
     /// the same bytes again.
     void garbage(std::vector<std::byte> bytes) {
@@ -128,6 +174,8 @@ private:
             quorums::encode_quorum(again, *q);
             expect(std::ranges::equal(again.view(), altered),
                    "encoding: a value decoded from altered bytes must encode to those bytes");
+            expect(altered == bytes || *q != q_,
+                   "operator==: values with different encodings must not be equal");
             auto const all = slot_set::first(std::ranges::size(q->members()));
             expect(commits(*q, all) && elects(*q, all),
                    "encoding: decode must reject bytes that give a system in which all members "
@@ -155,6 +203,8 @@ std::vector<std::string> quorum_suite(Q const& q, std::uint64_t seed = 1) {
         probe.chains(which);
         probe.gates(which);
     }
+    probe.symmetry();
+    probe.commit_index();
     probe.encoding();
     probe.name();
     auto const laws = broken_laws<Terms>(q);

@@ -250,17 +250,35 @@ public:
         whole.kill();
         for (auto const& path : whole.paths())
             for (std::size_t at = 0; at < whole.bytes(path).size(); ++at) {
-                auto const byte = whole.bytes(path)[at] ^ std::byte{4};
-                auto flipped = whole.clone();
-                flipped.find(path)->write(at, {&byte, 1});
+                auto flipped = whole.with_flipped_bit(path, at);
                 judge_damage(flipped, s,
                              path + ": the suite flipped a bit of byte " + std::to_string(at));
+                if (at % 32 == 0)
+                    judge_repair(flipped, s,
+                                 path + ": byte " + std::to_string(at) + " was damaged");
                 auto cut = whole.clone();
                 static_cast<void>(cut.remove(path));
                 cut.open_or_create(path)->write(0, bytes_view{whole.bytes(path)}.first(at));
                 judge_damage(cut, s,
                              path + ": the suite truncated it at byte " + std::to_string(at));
             }
+    }
+    /// Each file operation of a save gets no descriptor in turn.
+    void shortages() {
+        auto const s = make_sample(10, 250);
+        for (std::uint64_t n = 0;; ++n) {
+            crash_disk disk;
+            auto&& store = make_(crash_files{disk});
+            if (store.open().second) return;
+            disk.shortage_at = disk.changes + n;
+            typename std::remove_cvref_t<decltype(store)>::draft d;
+            bool const is_short = !store.begin(s.head, d) && !write_chunks(d, s, s.chunks()) &&
+                                  store.finish(d).second.code == errc::store_shortage;
+            if (is_short && (store.finish(d).second || !compare(store, s).empty()))
+                findings.add("finish: must succeed when it is repeated after store_shortage",
+                             "no descriptor for file operation #" + std::to_string(n));
+            if (disk.changes <= disk.shortage_at) return;
+        }
     }
 
     crash_findings findings;
@@ -269,10 +287,18 @@ private:
     static std::uint64_t bytes_on(memory_disk const& d) { return d.bytes(); }
     void judge_damage(crash_disk& d, snapshot_sample const& s, std::string const& where) {
         auto&& store = make_(crash_files{d});
-        if (store.open().second) return;
+        auto const [found, refused] = store.open();
+        if (refused) return;
+        if (found.whole.empty() && !found.is_damaged && found.note.empty())
+            findings.add("open: must set is_damaged if it leaves out a damaged snapshot", where);
         auto const wrong = compare(store, s);
         if (wrong.starts_with(silently_wrong))
             findings.add("read: returned damaged data instead of failing", where + ": " + wrong);
+    }
+    void judge_repair(crash_disk& d, snapshot_sample const& s, std::string const& where) {
+        auto&& store = make_(crash_files{d});
+        if (!store.open().second && (save_sample(store, s).second || !compare(store, s).empty()))
+            findings.add("finish: must replace a damaged copy of the same snapshot", where);
     }
 
     Make& make_;
@@ -286,6 +312,7 @@ std::vector<std::string> snapshot_store_crash_suite(Make make, strike_scope cons
     static_assert(check_snapshot_store<store>());
     snapshot_trial<Make> trial{make};
     trial.damages();
+    trial.shortages();
     auto const done = strike_everywhere(trial, scope);
     if (counts) *counts = done;
     return trial.findings.list();

@@ -10,6 +10,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/testing/finding_list.hpp>
+#include <quorate/testing/log_facts.hpp>
 #include <quorate/testing/snapshot_sample.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -80,7 +81,7 @@ template <class P>
 void contents(P p) {
     p.expect(p.open().whole.empty(), "a new store must be empty");
     // Newest first: the order of the list is that of the log, not that of the calls.
-    std::vector<snapshot_sample> const all{make_sample(40, 250), make_sample(30, 300),
+    std::vector<snapshot_sample> const all{make_sample(100, 250), make_sample(30, 300),
                                            make_sample(20, 1), make_sample(10, 0)};
     for (auto const& s : all) p.save(s);
     auto const found = p.open().whole;
@@ -168,6 +169,11 @@ void transfers(P p) {
     static_cast<void>(p.receive(s, 2));
     p.expect(p.store.list().empty(), "list: must not return a partly received snapshot");
     p.expect(p.open().parts == std::vector{id}, "open: must report a partly received snapshot");
+    {
+        typename P::draft resumed;
+        p.expect(!p.store.receive(s.head, id.digest, resumed) && resumed.chunks() != 0,
+                 "receive: must keep the chunks of an earlier attempt");
+    }
     auto d = p.receive(s, 3);
     p.expect(d.write(s.chunk(2)).code == errc::store_corrupt && d.chunks() == 3,
              "write: a repeated chunk must fail with store_corrupt");
@@ -194,6 +200,12 @@ void bad_transfers(P p) {
                  p.store.finish(d).second.code == errc::store_corrupt,
              "finish: a digest that differs from the announced one must fail with store_corrupt");
     p.expect(p.open().parts.empty(), "finish: must discard a snapshot with the wrong digest");
+    d = p.receive(s, 2);
+    p.expect(p.store.finish(d).second.code == errc::store_corrupt && p.store.list().empty(),
+             "finish: must fail with store_corrupt if chunks are missing");
+    d = p.receive(s, 2);
+    p.store.abandon(d);
+    p.expect(p.open().parts.empty(), "abandon: must remove a partly received snapshot");
     static_cast<void>(p.receive(s, 1));
     p.expect(!p.store.remove(s.id()) && p.open().parts.empty(),
              "remove: must remove a partly received snapshot");
@@ -204,6 +216,55 @@ void bad_transfers(P p) {
     p.expect(
         fresh.chunks() == 0,
         "receive: must restart at chunk 0 if the metadata differs from the partial snapshot's");
+}
+
+/// Another node may use the largest chunks, whatever this store prefers.
+template <class P>
+void full_head(P p) {
+    static_cast<void>(p.open());
+    constexpr std::uint64_t large = std::uint64_t{1} << 40U;
+    constexpr auto chunk_bytes = snapshot_stores::chunk_bytes_max;
+    auto s = make_sample(large, chunk_bytes + 1, chunk_bytes);
+    s.head.base = make_base(s.head.base.at);
+    s.head.taken_at = 0;
+    s.head.payload_bytes = large;
+    s.head.state_types = s.head.base.configurations[0].payload;
+    typename P::draft d;
+    p.expect(!p.store.receive(s.head, s.id().digest, d) && !write_chunks(d, s, 2) &&
+                 !p.store.finish(d).second && !p.open().whole.empty() &&
+                 compare(p.store, s).empty(),
+             "must keep chunks of 1 MiB and every field of the head; use snapshot_head::encode");
+    static_cast<void>(p.store.remove(s.id()));
+}
+
+/// A node saves while it receives, and sends to several members. The bytes of two nodes may differ
+/// at the same entry.
+template <class P>
+void interleaving(P p) {
+    static_cast<void>(p.open());
+    auto const own = make_sample(10, 250);
+    auto other = own;
+    std::ranges::reverse(other.state);
+    typename P::draft saved;
+    p.expect(!p.store.begin(own.head, saved) && !write_chunks(saved, own, 1),
+             "begin: must succeed");
+    auto received = p.receive(other, 2);
+    auto reused = own;
+    p.expect(!write_chunks(saved, reused, 2), "write: must accept the next chunk");
+    std::ranges::fill(reused.state, std::byte{});
+    p.expect(!write_chunks(saved, own, 3) && !p.store.finish(saved).second &&
+                 !write_chunks(received, other, 3) && !p.store.finish(received).second,
+             "finish: must work for two drafts that were written at the same time");
+    p.expect(compare(p.store, own).empty() && compare(p.store, other).empty(),
+             "write must copy its bytes, and snapshots of one entry with different digests must be "
+             "kept apart");
+    typename P::source first;
+    typename P::source second;
+    snapshot_chunk a;
+    snapshot_chunk b;
+    p.expect(!p.store.pin(own.id(), first) && !p.store.pin(own.id(), second) && !first.read(0, a) &&
+                 !second.read(1, b) && std::ranges::equal(a.bytes, own.chunk(0).bytes),
+             "read: must not change the bytes that another source returned");
 }
 
 }  // namespace snapshot_store_cases
@@ -224,6 +285,12 @@ std::vector<std::string> snapshot_store_suite(Make make) {
     on_fresh("removal of snapshots that pin() holds open", snapshot_store_cases::pins<probe>);
     on_fresh("receiving", snapshot_store_cases::transfers<probe>);
     on_fresh("receiving invalid snapshots", snapshot_store_cases::bad_transfers<probe>);
+    on_fresh("large values", snapshot_store_cases::full_head<probe>);
+    on_fresh("several drafts and sources", snapshot_store_cases::interleaving<probe>);
+    if constexpr (snapshot_stores::has_static_chunk_bytes<store>)
+        found.expect(
+            0 < store::chunk_bytes && store::chunk_bytes <= snapshot_stores::chunk_bytes_max,
+            "snapshot store: chunk_bytes must be between 1 and 1 MiB");
     return found.findings;
 }
 

@@ -15,6 +15,7 @@
 #include <quorate/machines/adapted.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/finding_list.hpp>
+#include <quorate/testing/piece_source.hpp>
 #include <quorate/testing/time_stamps.hpp>
 #include <quorate/timing/access.hpp>
 #include <span>
@@ -164,8 +165,8 @@ public:
         out.flush();
         expect(joined == saved_.back(),
                "save: must only append to the writer, and not depend on what it already holds");
-        slow_giver giver{joined, 0, {}};
-        reader in{{&giver, &slow_giver::next, joined.size()}};
+        piece_source source{joined, piece_bytes};
+        auto in = source.open();
         auto other = make_();
         other.load(in);
         expect(in.done() && save(other) == saved_.back(),
@@ -235,20 +236,6 @@ private:
             auto& t = *static_cast<busy_taker*>(self);
             t.joined.insert(t.joined.end(), piece.begin(), piece.end());
             if (t.next < t.probe.commands_.size()) static_cast<void>(t.probe.apply(*t.m, t.next++));
-        }
-    };
-    struct slow_giver {
-        bytes const& all;
-        std::size_t at;
-        bytes piece;
-        static bytes_view next(void* self) {
-            auto& g = *static_cast<slow_giver*>(self);
-            auto const size = std::min(piece_bytes, g.all.size() - g.at);
-            std::ranges::fill(g.piece, std::byte{0xEE});
-            g.piece.resize(piece_bytes);
-            std::copy_n(g.all.begin() + static_cast<std::ptrdiff_t>(g.at), size, g.piece.begin());
-            g.at += size;
-            return bytes_view{g.piece}.first(size);
         }
     };
 
@@ -440,8 +427,10 @@ std::vector<std::string> state_machine_suite(Make make, std::vector<Command> con
     probe.straight();
     probe.beside();
     probe.snapshots();
-    probe.replacement();
-    probe.older_levels();
+    if (probe.findings.empty()) {  // otherwise these would blame the wrong function
+        probe.replacement();
+        probe.older_levels();
+    }
     probe.pieces();
     probe.frozen();
     probe.together();

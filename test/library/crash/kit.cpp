@@ -125,6 +125,25 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
         contains(found(keeps_one_configuration), "open reported data that was not durable, "));
 }
 
+BOOST_AUTO_TEST_CASE(a_record_that_is_alone_in_its_sync_must_be_durable) {
+    for (auto const flaw : {store_flaw::syncs_no_lone_ballot, store_flaw::syncs_no_lone_joined})
+        BOOST_TEST(contains(text_of(log_store_restart_suite(make_small_world{{flaw}})),
+                            "synced data was lost"));
+}
+
+BOOST_AUTO_TEST_CASE(shortages_and_bit_rot_are_simulated) {
+    crash_scope scope;
+    scope.script = std::span{crash_steps::everything}.first(5);
+    auto const check = [&](store_flaw flaw) {
+        return text_of(log_store_crash_suite(make_small{flaw}, scope));
+    };
+    BOOST_TEST(contains(check(store_flaw::drops_batch_in_shortage), ": no descriptor for"));
+    BOOST_TEST(contains(check(store_flaw::keeps_shortage), "store_shortage must not be final"));
+    scope.bit_rot = true;
+    BOOST_TEST(contains(check(store_flaw::none), "must report damage as store_corrupt"));
+    for (auto const& finding : log_store_crash_suite(make_wal, scope)) BOOST_ERROR(finding);
+}
+
 BOOST_AUTO_TEST_CASE(a_store_that_does_nothing_on_the_disk_passes_no_kit) {
     auto const nothing_on_disk =
         "files: the store never wrote to the disk that the suite passed to it: without a crash";

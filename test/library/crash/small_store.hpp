@@ -39,10 +39,14 @@ enum class store_flaw {
     keeps_joined_one_run,    // the next run's file does not repeat where the node joined
     counts_no_starts,
     keeps_one_configuration,  // of a base, though the other one is needed if the change is given up
+    syncs_no_lone_ballot,
+    syncs_no_lone_joined,
+    drops_batch_in_shortage,
+    keeps_shortage,
 };
 
 /// A log store in few lines: one file per run, which begins with a copy of what the run before
-/// left; the log itself stays in memory. Right, and slow.
+/// left; the log itself stays in memory. It survives crashes, but not bit rot, and is slow.
 template <class Files>
 class small_store {
 public:
@@ -84,6 +88,16 @@ public:
     void begin_sync() { taken_.swap(staged_); }
     quorate::failure sync() {
         if (failed_) return failed_;
+        if (flaw_ == store_flaw::drops_batch_in_shortage || flaw_ == store_flaw::keeps_shortage)
+            if (auto f = files_.sync_directory(directory_)) {
+                taken_.clear();
+                if (flaw_ == store_flaw::keeps_shortage || f.code != quorate::errc::store_shortage)
+                    failed_ = f;
+                return f;
+            }
+        if ((flaw_ == store_flaw::syncs_no_lone_ballot && has_taken_only(record::ballot)) ||
+            (flaw_ == store_flaw::syncs_no_lone_joined && has_taken_only(record::joined)))
+            return failed_ = write(taken_);
         std::vector<bytes> later;
         auto const too_early = flaw_ == store_flaw::says_durable_too_early && taken_.size() > 1;
         if (too_early) later.push_back(std::exchange(taken_.back(), {}));
@@ -190,6 +204,9 @@ private:
         if (f && flaw_ == store_flaw::retries_failed_writes && !files_.size(file_, size))
             f = files_.write(file_, size, parts);
         return f;
+    }
+    bool has_taken_only(record kind) const {
+        return taken_.size() == 1 && taken_[0][8] == std::byte{kind};
     }
     std::string path(std::string const& name) const { return directory_ + "/" + name; }
 

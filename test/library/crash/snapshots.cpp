@@ -26,6 +26,10 @@ enum class flaw {
     renames_before_sync,  // the file gets its name before its bytes are durable
     leaves_the_unfinished,
     removes_nothing,
+    hides_damage,
+    keeps_damaged_copy,
+    loses_draft_in_shortage,
+    returns_damage,
 };
 
 /// The files of a store with one flaw: what the store does not do, its disk does not see.
@@ -60,11 +64,44 @@ struct flawed_files : crash_files {
     }
 };
 
+struct flawed_store : snapshot_stores::files<flawed_files> {
+    using base = snapshot_stores::files<flawed_files>;
+    struct source : base::source {
+        flaw what = flaw::none;
+        failure read(std::uint32_t number, snapshot_chunk& out) {
+            auto const f = base::source::read(number, out);
+            return what == flaw::returns_damage ? failure{} : f;
+        }
+    };
+
+    flawed_store(crash_files disk, flaw w) : base{{"d", {disk, w}}}, what{w} {}
+    std::pair<found_snapshots, failure> open() {
+        auto result = base::open();
+        if (what == flaw::hides_damage) result.first = {list(), result.first.parts, {}, false};
+        return result;
+    }
+    failure pin(snapshot_id const& id, source& out) {
+        out.what = what;
+        return base::pin(id, out);
+    }
+    std::pair<snapshot_id, failure> finish(draft& d) {
+        for (auto const& id : list())
+            if (what == flaw::keeps_damaged_copy && id == d.id()) {
+                abandon(d);
+                return {id, {}};
+            }
+        if (d.path().empty()) return {{}, {errc::store_io, "no draft"}};
+        auto result = base::finish(d);
+        if (what == flaw::loses_draft_in_shortage) abandon(d);
+        return result;
+    }
+
+    flaw what;
+};
+
 struct make_store {
     flaw what = flaw::none;
-    snapshot_stores::files<flawed_files> operator()(crash_files files) const {
-        return snapshot_stores::files<flawed_files>{{"d", {files, what}}};
-    }
+    flawed_store operator()(crash_files files) const { return {files, what}; }
 };
 
 std::string found(flaw what) {
@@ -105,6 +142,10 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(contains(found(leaves_the_unfinished),
                         "remove: files still take disk space when all snapshots are removed: "));
     BOOST_TEST(contains(found(removes_nothing), "remove: a removed snapshot is still listed: "));
+    BOOST_TEST(contains(found(hides_damage), "open: must set is_damaged"));
+    BOOST_TEST(contains(found(keeps_damaged_copy), "must replace a damaged copy"));
+    BOOST_TEST(contains(found(loses_draft_in_shortage), "repeated after store_shortage"));
+    BOOST_TEST(contains(found(returns_damage), "read: returned damaged data"));
 }
 
 BOOST_AUTO_TEST_CASE(a_draft_that_is_given_up_leaves_nothing_on_the_disk) {

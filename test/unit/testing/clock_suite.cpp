@@ -17,6 +17,7 @@
 #include <string>
 #include <utility>
 #include <vector>
+#include "findings.hpp"
 
 BOOST_AUTO_TEST_SUITE(testing_clock_suite)
 
@@ -40,6 +41,12 @@ enum class wrong {
     keeps_handlers,    // of waits that were cancelled
     calls_twice,
     is_no_work,  // the context does not wait for it
+    runs_slowly,
+    runs_fast,
+    sleep_time_stands,
+    overflows,
+    only_postpones,
+    leaves_the_strand,
 };
 
 /// A clock moved by hand, with one thing wrong at a time.
@@ -70,7 +77,12 @@ public:
             return world_->now - duration{1};
         return world_->now;
     }
+    instant now_with_sleep() const {
+        return world_->what == wrong::sleep_time_stands ? instant{} : world_->now;
+    }
     void advance(duration by) {
+        if (world_->what == wrong::runs_slowly) by -= by / 2;
+        if (world_->what == wrong::runs_fast) by *= 2;
         world_->now += by;
         fire();
     }
@@ -88,6 +100,10 @@ public:
         template <class Handler>
         void async_wait(instant at, Handler h) {
             auto const what = world_->what;
+            if (what == wrong::overflows)
+                at = world_->now + (at - world_->now) % std::chrono::milliseconds{1LL << 32U};
+            for (auto const& w : world_->waits)
+                if (what == wrong::only_postpones && w.timer == id_) at = std::max(at, w.at);
             if (what != wrong::replaces_nothing) cancel();
             auto const handler = std::make_shared<Handler>(std::move(h));
             if (what == wrong::calls_inside && at <= world_->now) return (*handler)();
@@ -95,9 +111,14 @@ public:
             auto const ask = number_;
             auto const number = *ask;
             auto work = boost::asio::make_work_guard(executor_);
-            if (what != wrong::nothing) work.reset();  // a flawed wait may outlive the context
+            // The waits of these flaws may outlive the context.
+            if (wrong::nothing < what && what <= wrong::is_no_work) work.reset();
             world_->waits.push_back({at, id_, [=, e = executor_, w = std::move(work)] {
                                          if (what == wrong::off_executor) return (*handler)();
+                                         if constexpr (requires { e.get_inner_executor(); })
+                                             if (what == wrong::leaves_the_strand)
+                                                 return boost::asio::post(e.get_inner_executor(),
+                                                                          [=] { (*handler)(); });
                                          boost::asio::post(e, [=] {
                                              if (what == wrong::queued_ones_run || *ask == number)
                                                  (*handler)();
@@ -195,6 +216,12 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::calls_twice, "async_wait: the handler must be called only once"));
     BOOST_TEST(finds(wrong::is_no_work,
                      "async_wait: a pending wait must count as work of the execution context"));
+    quorate_test::expect_finding(findings(wrong::runs_slowly), "now: must advance as fast");
+    quorate_test::expect_finding(findings(wrong::runs_fast), "now: must advance as fast");
+    quorate_test::expect_finding(findings(wrong::sleep_time_stands), "now_with_sleep:");
+    quorate_test::expect_finding(findings(wrong::overflows), "must not overflow");
+    quorate_test::expect_finding(findings(wrong::only_postpones), "an earlier deadline");
+    quorate_test::expect_finding(findings(wrong::leaves_the_strand), "on that strand");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -17,6 +17,7 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "findings.hpp"
 
 BOOST_AUTO_TEST_SUITE(testing_codec_suite)
 
@@ -36,6 +37,10 @@ enum class wrong {
     believes_lengths,
     shrinks,  // gives values that come back as others
     cannot_read_back,
+    wants_the_end,
+    depends_on_offset,
+    needs_one_piece,
+    points_into_input,
 };
 
 std::uint64_t taken = 0;
@@ -46,10 +51,13 @@ struct flawed {
     static inline wrong what = wrong::nothing;
     std::string text;
     std::uint8_t number = 0;
+    std::byte const* input = nullptr;
 
     void encode(writer& out) const {
         static std::uint8_t mood = 0;
-        out.text(text);
+        bool const is_shifted = what == wrong::depends_on_offset && 1 < out.size();
+        out.text(is_shifted ? text + " " : text);
+        if (input) return out.bytes({input, 1});
         if (what == wrong::moody) out.u8(static_cast<std::uint8_t>(++mood % 100));
         else out.u8(what == wrong::leaves_out ? std::uint8_t{} : number);
     }
@@ -58,10 +66,13 @@ struct flawed {
         auto const size = in.u32();
         if (what == wrong::believes_lengths) taken += size;
         if (what == wrong::throws && size > in.remaining()) throw std::length_error{"too long"};
+        if (what == wrong::needs_one_piece && in.rest().size() < size) return std::nullopt;
         auto const part = in.bytes(size);
         f.text.assign(reinterpret_cast<char const*>(part.data()), part.size());
         if (what == wrong::optional_tail && in.ok() && in.remaining() == 0) return f;
+        if (what == wrong::points_into_input && !in.rest().empty()) f.input = in.rest().data();
         f.number = in.u8();
+        if (what == wrong::wants_the_end && !in.done()) return std::nullopt;
         if (what == wrong::eats_the_rest) static_cast<void>(in.bytes(in.remaining()));
         if (what == wrong::forgets) f.number = 0;
         if (what == wrong::cannot_read_back && f.number == 7) return std::nullopt;
@@ -69,13 +80,16 @@ struct flawed {
             return flawed{f.text, static_cast<std::uint8_t>(f.number - 1)};
         return f.number > 99 ? std::nullopt : std::optional{f};
     }
-    bool operator==(flawed const&) const = default;
+    bool operator==(flawed const& o) const { return text == o.text && number == o.number; }
 };
 
-bool finds(wrong what, char const* expected) {
+std::vector<std::string> findings_of(wrong what) {
     flawed::what = what;
     std::vector<flawed> const values{{"", 0}, {"a few letters", 7}, {std::string(300, 'x'), 99}};
-    auto const all = codec_suite(values, {}, [] { return taken; });
+    return codec_suite(values, {}, [] { return taken; });
+}
+bool finds(wrong what, char const* expected) {
+    auto const all = findings_of(what);
     for (auto const& f : all) BOOST_TEST_MESSAGE(f);
     return expected ? std::ranges::find(all, expected) != all.end() : all.empty();
 }
@@ -137,6 +151,10 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
         finds(wrong::shrinks, "decode: every value that it returns must survive a round trip"));
     BOOST_TEST(
         finds(wrong::cannot_read_back, "decode: must accept and consume all that encode wrote"));
+    quorate_test::expect_finding(findings_of(wrong::wants_the_end), "between other values");
+    quorate_test::expect_finding(findings_of(wrong::depends_on_offset), "between other values");
+    quorate_test::expect_finding(findings_of(wrong::needs_one_piece), "in pieces");
+    quorate_test::expect_finding(findings_of(wrong::points_into_input), "must not point into");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -2,11 +2,15 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
+#include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/testing/log_store_suite.hpp>
 #include <string>
 #include <utility>
+#include <vector>
+#include "findings.hpp"
 
 BOOST_AUTO_TEST_SUITE(testing_log_store_suite)
 
@@ -167,6 +171,207 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found_and_named) {
     BOOST_TEST(finds(wrong::resets_ballots,
                      "reset_to: a reset must keep the saved term and vote, and the index passed to "
                      "save_joined"));
+}
+
+namespace {
+
+enum class defect : std::uint8_t {
+    none,
+    hides_staged_ballot,
+    hides_staged_joined,
+    hides_staged_truncation,
+    hides_staged_reset,
+    one_ballot_per_term,
+    keeps_old_vote,
+    drops_ballot_during_sync,
+    end_sync_restores_tail,
+    narrows_terms,
+    limits_entry_size,
+    miscounts_load,
+    load_ignores_bytes,
+    releases_unsynced,
+    reuses_read_buffer,
+    garbles_configuration,
+    keeps_truncated_configuration,
+    reset_keeps_tail,
+    reset_loses_cluster,
+    commit_is_staged,
+    invents_commit,
+    hides_repair,
+    repair_loses_vote,
+    maintains_for_ever,
+    quota_never_falls,
+    loses_overlapped_write,
+};
+
+/// Has the optional members, and defects that show only in some orders of calls.
+class refined : public log_stores::memory {
+public:
+    using submitter = refined;
+    using overlapper = refined;
+
+    explicit refined(defect what) : what_{what} {}
+
+    void save_ballot(ballot b) {
+        is_staged_ |= !is(defect::hides_staged_ballot);
+        if (is(defect::one_ballot_per_term) && b.term == contents().ballot.term) return;
+        if (is(defect::drops_ballot_during_sync) && is_syncing_) return;
+        if (is(defect::keeps_old_vote) && !b.voted_for.id)
+            b.voted_for = contents().ballot.voted_for;
+        if (is(defect::narrows_terms)) b.term.value &= 0xFFFF'FFFFU;
+        memory::save_ballot(b);
+    }
+    void save_joined(log_index i) {
+        is_staged_ |= !is(defect::hides_staged_joined);
+        memory::save_joined(i);
+    }
+    void append(entry_run run) {
+        is_staged_ = true;
+        appended_bytes_ += run.bytes.size();
+        memory::append(std::move(run));
+    }
+    void truncate_after(log_index i) {
+        is_staged_ |= !is(defect::hides_staged_truncation);
+        for (auto const& c : outline().configurations)
+            if (i < c.at.index) truncated_ = c;
+        memory::truncate_after(i);
+    }
+    void compact_to(log_base b) {
+        is_staged_ = true;
+        memory::compact_to(std::move(b));
+    }
+    void reset_to(log_base b) {
+        is_staged_ |= !is(defect::hides_staged_reset);
+        if (is(defect::reset_loses_cluster)) memory::bind_cluster({});
+        bool const is_inside = base().index < b.at.index && b.at.index < last();
+        if (is(defect::reset_keeps_tail) && is_inside) memory::compact_to(std::move(b));
+        else memory::reset_to(std::move(b));
+    }
+    void bind_cluster(cluster_id c) {
+        is_staged_ = true;
+        memory::bind_cluster(c);
+    }
+    void save_commit(log_index i) {
+        is_staged_ |= is(defect::commit_is_staged);
+        memory::save_commit(is(defect::invents_commit) ? last() : i);
+    }
+
+    bool staged() const { return is_staged_; }
+    void begin_sync() {
+        is_staged_ = false;
+        is_syncing_ = true;
+        taken_ = last();
+    }
+    void end_sync() {
+        is_syncing_ = false;
+        if (is(defect::end_sync_restores_tail) && last() < taken_)
+            memory::append(testing::make_run(2, last().value + 1, 1, 20));
+    }
+    static bool submits() { return true; }
+    static bool submit_sync(int) { return true; }
+    bool submit_next_sync(int) { return has_overlapped_ = true; }
+    static bool has_sync_ended() { return true; }
+    static bool confirm_sync() { return true; }
+    bool is_maintenance_due() const {
+        return is(defect::maintains_for_ever) && last().value == 212;
+    }
+    static failure maintain() { return {}; }
+    log_quota quota() const {
+        return {is(defect::quota_never_falls) ? appended_bytes_ : bytes(), 1U << 20U};
+    }
+
+    void release(log_index i) { released_ = i; }
+    std::uint32_t load(log_index i, std::uint32_t count, std::uint64_t size,
+                       entry_runs& out) const {
+        if (is_missing(i)) return 0;
+        count = memory::load(i, count, is(defect::load_ignores_bytes) ? ~0U : size, out);
+        return is(defect::miscounts_load) ? static_cast<std::uint32_t>(out.size()) : count;
+    }
+    failure read(log_index i, std::uint32_t count, std::uint64_t size, entry_runs& out) {
+        if (is_missing(i) || memory::load(i, count, size, out) == 0) return {};
+        if (is(defect::reuses_read_buffer) && out[0].bytes.size() == buffer_.size()) {
+            std::ranges::copy(out[0].bytes.view(), buffer_data_);
+            out[0].bytes = buffer_;
+        }
+        return {};
+    }
+    std::pair<recovered_log, failure> open(open_request const& request) {
+        if (request.anew) {
+            memory::reset_to(*request.anew);
+            if (!is(defect::hides_repair)) memory::save_joined(in_repair);
+            if (is(defect::repair_loses_vote)) memory::save_ballot({});
+        }
+        if (is(defect::loses_overlapped_write) && has_overlapped_)
+            memory::truncate_after(last() - 1);
+        auto result = memory::open(request);
+        auto& found = result.first.configurations;
+        if (is(defect::keeps_truncated_configuration) && truncated_) found.push_back(*truncated_);
+        for (auto& c : found)
+            if (is(defect::garbles_configuration) && base().index < c.at.index)
+                c.payload = shared_bytes::copy_of(std::vector<std::byte>(c.payload.size()));
+        return result;
+    }
+
+private:
+    bool is(defect what) const { return what_ == what; }
+    bool is_missing(log_index i) const {
+        if (is(defect::limits_entry_size)) return (last() - base().index) << 16U < bytes();
+        return is(defect::releases_unsynced) && taken_ < i && i <= released_;
+    }
+
+    defect what_;
+    bool is_staged_ = false;
+    bool is_syncing_ = false;
+    bool has_overlapped_ = false;
+    log_index taken_;
+    log_index released_;
+    std::uint64_t appended_bytes_ = 0;
+    std::optional<stored_configuration> truncated_;
+    shared_bytes buffer_ = shared_bytes::allocate(entry_header_size + 20);
+    std::byte* buffer_data_ = buffer_.mutable_data();
+};
+
+std::vector<std::string> findings_of(defect what) {
+    return testing::log_store_suite([what] { return refined{what}; });
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(defects_of_optional_members_and_rare_orders_are_found) {
+    for (auto const& finding : findings_of(defect::none)) BOOST_ERROR(finding);
+    quorate_test::expect_finding(findings_of(defect::hides_staged_ballot), "after save_ballot");
+    quorate_test::expect_finding(findings_of(defect::hides_staged_joined), "after save_joined");
+    quorate_test::expect_finding(findings_of(defect::hides_staged_truncation),
+                                 "after truncate_after");
+    quorate_test::expect_finding(findings_of(defect::hides_staged_reset), "after reset_to");
+    quorate_test::expect_finding(findings_of(defect::one_ballot_per_term),
+                                 "a later vote in that term");
+    quorate_test::expect_finding(findings_of(defect::keeps_old_vote), "a term without a vote");
+    quorate_test::expect_finding(findings_of(defect::drops_ballot_during_sync),
+                                 "must also work during a sync");
+    quorate_test::expect_finding(findings_of(defect::end_sync_restores_tail),
+                                 "must not undo a truncation");
+    quorate_test::expect_finding(findings_of(defect::narrows_terms), "with 64 bits");
+    quorate_test::expect_finding(findings_of(defect::limits_entry_size), "more than 64 KiB");
+    quorate_test::expect_finding(findings_of(defect::miscounts_load), "the number of entries");
+    quorate_test::expect_finding(findings_of(defect::load_ignores_bytes),
+                                 "must not exceed bytes_max");
+    quorate_test::expect_finding(findings_of(defect::releases_unsynced), "release: must keep");
+    quorate_test::expect_finding(findings_of(defect::reuses_read_buffer),
+                                 "must not change the bytes");
+    quorate_test::expect_finding(findings_of(defect::garbles_configuration), "with its bytes");
+    quorate_test::expect_finding(findings_of(defect::keeps_truncated_configuration),
+                                 "a truncated configuration");
+    quorate_test::expect_finding(findings_of(defect::reset_keeps_tail), "entries after its base");
+    quorate_test::expect_finding(findings_of(defect::reset_loses_cluster),
+                                 "must keep the cluster ID");
+    quorate_test::expect_finding(findings_of(defect::commit_is_staged), "save_commit: must not");
+    quorate_test::expect_finding(findings_of(defect::invents_commit), "`commit` must not exceed");
+    quorate_test::expect_finding(findings_of(defect::hides_repair), "in_repair");
+    quorate_test::expect_finding(findings_of(defect::repair_loses_vote), "`anew` must keep");
+    quorate_test::expect_finding(findings_of(defect::maintains_for_ever), "must come to an end");
+    quorate_test::expect_finding(findings_of(defect::quota_never_falls), "quota:");
+    quorate_test::expect_finding(findings_of(defect::loses_overlapped_write), "submit_next_sync:");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 #include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <quorate/quorums/gate_tree.hpp>
@@ -12,6 +14,7 @@
 #include <string_view>
 #include <support/kinds.hpp>
 #include <vector>
+#include "findings.hpp"
 
 BOOST_AUTO_TEST_SUITE(testing_quorum_suite)
 
@@ -134,6 +137,84 @@ BOOST_AUTO_TEST_CASE(each_flaw_of_a_large_system_is_found) {
     BOOST_TEST(
         contains(found<20>(wrong::gates),
                  "gates: its threshold rules must accept the same node sets as the system does"));
+}
+
+namespace {
+
+enum class defect : std::uint8_t {
+    none,
+    claims_symmetry,
+    commits_too_much,
+    commits_too_little,
+    narrows_indexes,
+    loses_threshold,
+    loses_lease,
+    compares_too_little,
+    wants_the_end,
+    repeats_a_member,
+    has_another_kind,
+};
+
+/// Has the optional members. Two of three members commit, and `votes` of them elect.
+struct two_rules {
+    static inline defect what = defect::none;
+    static constexpr std::string_view name = "two_rules";
+    std::uint8_t votes = 2;
+    std::uint8_t lease_ms = 0;
+
+    static std::array<node_id, 3> members() {
+        return {{{1}, {2}, {what == defect::repeats_a_member ? 2U : 3U}}};
+    }
+    static std::string kind() { return what == defect::has_another_kind ? "other" : "two_rules"; }
+    static bool commits(slot_set s) { return 2 <= (s & slot_set::first(3)).size(); }
+    bool elects(slot_set s) const { return votes <= (s & slot_set::first(3)).size(); }
+    bool symmetric() const { return votes == 2 || what == defect::claims_symmetry; }
+    duration lease() const { return std::chrono::milliseconds{lease_ms}; }
+    template <class Held>
+    std::uint64_t commit_index(Held const& held) const {
+        std::array<std::uint64_t, 3> all{held(0), held(1), held(2)};
+        std::ranges::sort(all);
+        if (what == defect::commits_too_much) return all[2];
+        if (what == defect::commits_too_little) return all[0];
+        return what == defect::narrows_indexes ? all[1] & 0xFFFF'FFFFU : all[1];
+    }
+    bool operator==(two_rules const& o) const {
+        return what == defect::compares_too_little ||
+               ((votes == o.votes || what == defect::loses_threshold) &&
+                (lease_ms == o.lease_ms || what == defect::loses_lease));
+    }
+    void encode(writer& out) const {
+        if (what != defect::loses_threshold) out.u8(votes);
+        if (what != defect::loses_lease) out.u8(lease_ms);
+    }
+    static std::optional<two_rules> decode(reader& in) {
+        two_rules q;
+        if (what != defect::loses_threshold) q.votes = in.u8();
+        if (what != defect::loses_lease) q.lease_ms = in.u8();
+        if (what == defect::wants_the_end && !in.done()) return std::nullopt;
+        return q.votes == 2 || q.votes == 3 ? std::optional{q} : std::nullopt;
+    }
+};
+
+std::vector<std::string> findings_of(defect what) {
+    two_rules::what = what;
+    return quorum_suite<sequential_terms>(two_rules{3, 100});
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(defects_of_optional_members_and_encodings_are_found) {
+    for (auto const& finding : findings_of(defect::none)) BOOST_ERROR(finding);
+    quorate_test::expect_finding(findings_of(defect::claims_symmetry), "symmetric:");
+    quorate_test::expect_finding(findings_of(defect::commits_too_much), "commit_index:");
+    quorate_test::expect_finding(findings_of(defect::commits_too_little), "commit_index:");
+    quorate_test::expect_finding(findings_of(defect::narrows_indexes), "commit_index:");
+    quorate_test::expect_finding(findings_of(defect::loses_threshold), "the same quorums");
+    quorate_test::expect_finding(findings_of(defect::loses_lease), "the same lease");
+    quorate_test::expect_finding(findings_of(defect::compares_too_little), "operator==:");
+    quorate_test::expect_finding(findings_of(defect::wants_the_end), "further bytes");
+    quorate_test::expect_finding(findings_of(defect::repeats_a_member), "IDs must be unique");
+    quorate_test::expect_finding(findings_of(defect::has_another_kind), "kind()");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
