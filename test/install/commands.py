@@ -4,10 +4,9 @@
 import subprocess
 import sys
 from collections.abc import Sequence
-from typing import Any
 
 
-def run(command: Sequence[Any], name: str = "", **options: Any) -> str:
+def run(command: Sequence[object], name: str = "", **options: object) -> str:
     """Returns what a command prints. If it fails, shows that output and ends the script."""
     done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           stdin=subprocess.DEVNULL, check=False, **options)

@@ -23,6 +23,9 @@
 #include <string>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Checks what every quorum system must do. The result is a list of findings; an empty list is
 /// good. There is no test framework inside, so any framework can print the list.
 ///
@@ -214,5 +217,7 @@ std::vector<std::string> quorum_suite(Q const& q, std::uint64_t seed = 1) {
 }
 
 }  // namespace quorate::inline v1::testing
+
+#include <quorate/macros/pop.hpp>
 
 #endif
