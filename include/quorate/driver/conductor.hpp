@@ -209,8 +209,8 @@ public:
         bool const takes_part = stage::running <= life_.at() && d.sender == identity_.cluster();
         if (!takes_part && life_.at() != stage::unnamed) return false;
         if (m.to != identity_.self()) return tell(identity_.misdirected(m)), false;
-        if (takes_part) return !initial_ || accepts(d.parcel, d.sender);
-        if (!may_join(d.sender) || !accepts(d.parcel, d.sender)) return false;
+        if (takes_part) return !initial_ || accepts(d.parcel);
+        if (!may_join(d.sender) || !accepts(d.parcel)) return false;
         // Such a message binds a joiner; a handshake alone binds nothing (rule: bound-by-name).
         // It is heard when that is durable. Others are dropped until then, and come again.
         identity_.join(d.sender);
@@ -264,7 +264,9 @@ public:
         a.unusable = snapshots_.restore(a.log);
         if (auto const& base = snapshots_.anew()) disk_.begin_anew(*base);
         if (a.bad || a.unusable) return;
-        if (!snapshots_.restored_index() && !a.log.base.index && !(is_hosted && a.log.last))
+        // A host starts thousands of replicas, and gives each database a new directory.
+        bool const is_examined = !is_hosted || (!a.log.last && machine_.traits().state);
+        if (is_examined && !snapshots_.restored_index() && !a.log.base.index)
             a.unusable = examine_initial_state(machine_.hosted(), a.log, imports(),
                                                options_.replace_data, initial_.get_or_make());
         // Commands that need not be applied again are checked only if there is no record.
@@ -282,7 +284,7 @@ public:
         auto const opened = identity_.read(a.log);
         auto from = identity_.restore(a.log, a.unusable);
         if (auto const bad = std::move(scan_failure_); bad && !a.unusable) a.unusable = *bad;
-        if (initial_ && !a.unusable) a.unusable = check_initial_state(opened, from.last);
+        if (initial_ && !a.unusable) a.unusable = check_initial_state(opened, a.log);
         if (a.unusable) return advance(event::opened_in_vain, std::move(a.unusable));
         std::tie(from.snapshot, from.held) = snapshots_.begin(a.log);
         log_past past{.era = {}, .payload_bytes = snapshots_.payload_bytes()};
@@ -461,12 +463,15 @@ private:
 
     /// A store that outlives its process needs a snapshot to start from, even if it is empty.
     bool imports() const { return options_.import_from || machine_.traits().loads_in_place; }
-    [[gnu::cold]] failure check_initial_state(event opened, log_index last) {
+    [[gnu::cold]] failure check_initial_state(event opened, recovered_log const& log) {
         bool const founds = opened == event::opened_to_bootstrap;
         machine_.await_state(initial_->has_data || (founds && imports()));
         if (founds) return {};
-        auto const cluster = identity_.cluster();
-        auto bad = last ? initial_->check_replay(cluster) : initial_->check_joining(cluster);
+        auto const cluster =
+            log.configurations.empty()
+                ? identity_.cluster()
+                : membership::era_of(log.configurations.front().payload.view()).cluster;
+        auto bad = log.last ? initial_->check_replay(cluster) : initial_->check_joining(cluster);
         if (!bad) warn(initial_->warning(cluster, false));
         return bad;
     }
@@ -478,15 +483,22 @@ private:
         return true;
     }
     /// False if the parcel brings the first entry, and the machine must not get it.
-    bool accepts(parcel const& p, cluster_id cluster) {
+    /// That entry names the founder's cluster, also after a recovery.
+    bool accepts(parcel const& p) {
         if (pump_.raft()->last_index()) initial_.reset();
-        auto const* const append = std::get_if<messages::append>(&p.message.body);
-        if (!initial_ || !append || append->prev.index || append->count == 0) return true;
-        return passes(initial_->check_replay(cluster));
+        if (!initial_ || p.entries.empty()) return true;
+        failure bad;
+        for_each_entry(p.entries.front(), [&](entry_view const& e) {
+            if (e.header.index == log_index{1})
+                bad = initial_->check_replay(membership::era_of(e.payload).cluster);
+        });
+        return passes(std::move(bad));
     }
     [[gnu::cold]] void begin_import() {
         auto const first = *identity_.first_configuration(pump_.now());
-        if (!passes(initial_->check_import(machine_.traits(), first.era.level))) return;
+        if (!passes(initial_->check_import(machine_.traits(), first.era.level,
+                                           bool{options_.import_from})))
+            return;
         inform("saving the state machine's data as the cluster's first snapshot");
         snapshots_.begin_import(pump_.raft()->first_entry(first),
                                 core::payload_of<rules_of<Policies>>(first), identity_.cluster());

@@ -32,6 +32,8 @@ struct state_tag {
     static state_tag of(state_summary const& s) {
         return {static_cast<std::uint32_t>(std::bit_width(s.bytes)), s.sum % (1U << sum_bits)};
     }
+    /// No member of an imported cluster should have data of its own.
+    static state_tag imported() { return {0, 1}; }
     /// The first 8 and the last 64 bits of `random` stay.
     incarnation in_store(incarnation random, std::uint32_t version) const {
         auto const tag = (width << sum_bits) | sum;
@@ -63,38 +65,45 @@ private:
 struct initial_state {
     /// It certainly has data, to which no log may be applied.
     bool has_data = false;
+    bool is_empty = false;  ///< it certainly has only its program's defaults
     bool may_be_replaced = false;
-    /// Otherwise, the program may give all nodes the same state. Nothing if that is not checked.
+    /// The program may give all nodes the same state. Nothing if that cannot be checked.
     std::optional<state_summary> summary{};
 
     /// Whether the node may join this cluster, which is none if it is not known yet.
     [[gnu::cold]] failure check_joining(cluster_id cluster) const {
         auto const first = founders(cluster);
-        if (may_be_replaced || !(has_data || (first && own().far_exceeds(*first)))) return {};
+        if (may_be_replaced || !(has_data || (first && has_more_than(*first)))) return {};
         return {errc::store_foreign,
                 "this node's state machine is not empty, and joining a cluster would erase its "
                 "data; to keep it, start a new cluster with import_from (--import-from) set to "
-                "this node; to give it up, set replace_data (--replace-data)"};
+                "this node; to give it up, set replace_data (--replace-data); if it has none, let "
+                "its has_data say so"};
     }
     /// Whether this cluster's log may be applied from its first entry.
     [[gnu::cold]] failure check_replay(cluster_id cluster) const {
         if (has_data)
             return {errc::store_foreign,
                     "this node's state machine is not empty, and its cluster has no snapshot to "
-                    "replace that data; start this node with an empty state machine"};
+                    "replace that data; start this node with an empty state machine, whose "
+                    "has_data is false"};
         auto const first = founders(cluster);
-        if (!first || !(first->far_exceeds(own()) || own().far_exceeds(*first))) return {};
+        if (!first || !(first->far_exceeds(own()) || has_more_than(*first))) return {};
         return {errc::store_foreign,
                 "this node's initial state differs from the one with which its cluster began; "
-                "give it that state, or start a new cluster in empty directories, with import_from "
-                "(--import-from) set to the node that has the data"};
+                "give it that state, or restore a backup of the cluster; if nothing was written "
+                "yet, start again in empty directories, with import_from (--import-from) set to "
+                "the node that has the data"};
     }
-    /// Whether a cluster of this level may begin with this state.
-    [[gnu::cold]] failure check_import(machine_traits const& machine, std::uint32_t level) const {
-        if (!has_data && may_be_replaced && (machine.is_durable || machine.loads_in_place))
+    /// Whether a cluster of this level may begin with this state. `is_named`: by `import_from`.
+    [[gnu::cold]] failure check_import(machine_traits const& machine, std::uint32_t level,
+                                       bool is_named) const {
+        if (!has_data && (is_named || may_be_replaced) &&
+            (machine.is_durable || machine.loads_in_place))
             return {errc::option_invalid,
-                    "import_from: this node has no data, and would erase that of the others; name "
-                    "the node that has the data, or remove replace_data (--replace-data) here"};
+                    "import_from: this node has no data, and could erase that of the others; name "
+                    "the node that has the data, or start an empty cluster without import_from and "
+                    "replace_data"};
         if (!machine.has_markers || levels::covers(level, machine.commands.level)) return {};
         return {errc::wrong_policies,
                 "import_from: a first member runs an older program, which would drop fields of "
@@ -103,7 +112,8 @@ struct initial_state {
     /// What is probably wrong, or null. `is_new`: the node is only now joining or founding it.
     char const* warning(cluster_id cluster, bool is_new) const {
         auto const first = founders(cluster);
-        if (first ? *first == own() : !is_new || !own().far_exceeds({})) return nullptr;
+        bool const is_known = first && *first != state_tag::imported();
+        if (is_known ? *first == own() : !is_new || !has_more_than({})) return nullptr;
         return "this node's initial state may differ from that of the other members, and is not "
                "replicated; give all members the same one, or see import_from in "
                "doc/existing_programs.md";
@@ -111,6 +121,7 @@ struct initial_state {
 
 private:
     state_tag own() const { return state_tag::of(summary.value_or(state_summary{})); }
+    bool has_more_than(state_tag other) const { return !is_empty && own().far_exceeds(other); }
     std::optional<state_tag> founders(cluster_id cluster) const {
         return summary && cluster ? state_tag::in_cluster(cluster, summary->version) : std::nullopt;
     }

@@ -15,11 +15,10 @@
 /// Asks a state machine for what `initial_state` decides by. Both calls block.
 namespace quorate::inline v1::driver {
 
-/// The UUID for the store of a node that may found a cluster. No member of an imported cluster
-/// should have data of its own, so that counts as empty.
+/// The UUID for the store of a node that may found a cluster.
 [[gnu::cold]] inline incarnation tagged_store(incarnation random, hosted_machine& machine,
                                               bool imports) {
-    if (imports) return state_tag{}.in_store(random, machine.traits().own_version);
+    if (imports) return state_tag::imported().in_store(random, machine.traits().own_version);
     if (machine.open(random) || machine.position().at.index) return random;
     auto const summary = machine.summary();
     return summary ? state_tag::of(*summary).in_store(random, summary->version) : random;
@@ -31,10 +30,17 @@ namespace quorate::inline v1::driver {
                                                    bool replace_data, initial_state& out) {
     bool const was_member = log.joined == in_repair;
     auto const& found = machine.position();
-    bool const is_foreign = found.at.index && found.store != log.identity.store;
     out.may_be_replaced = replace_data || was_member;
-    if (machine.traits().loads_in_place || is_foreign || (imports && !log.last && !was_member))
-        return machine.find_data(out.has_data);
+    // Even without rows, the database of another log has its sessions and its time.
+    out.has_data = found.at.index && found.store != log.identity.store;
+    if (out.has_data) return {};
+    auto const& traits = machine.traits();
+    if (traits.loads_in_place || (imports && !log.last && !was_member)) {
+        if (auto bad = machine.find_data(out.has_data); bad || out.has_data) return bad;
+        out.is_empty = true;
+    } else if (bool has_data = true; traits.state && !machine.find_data(has_data)) {
+        out.is_empty = !has_data;
+    }
     out.summary = machine.summary();
     return {};
 }

@@ -471,6 +471,9 @@ private:
                 if (disk_use_ == disk_use::types || !engine.submit_sync())
                     engine.start_job(lane::disk);
                 break;
+            } else if (needs_machine_executor(lane::disk)) {
+                engine.start_job(lane::disk);
+                break;
             } else {
                 run_disk();
                 end_disk();

@@ -28,7 +28,7 @@
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
-/// The staging directory of a `file_saving_machine`. doc/formats/snapshots.md has the format of a
+/// The staging directory of a `file_saving_machine`. doc/formats/snapshot.md has the format of a
 /// packed folder. All calls block, and throw if the file system fails.
 namespace quorate::inline v1::machines {
 

@@ -124,6 +124,10 @@ BOOST_AUTO_TEST_CASE(without_the_option_empty_members_refuse_the_log_of_a_founde
     c.launch_all();
     for (std::uint64_t const id : {2U, 3U}) BOOST_TEST(c.stops_with(id, "import_from"));
     BOOST_TEST(!c[1].status().commit);
+
+    c.configure = [](auto& o) { o.import_from = {1}; };  // too late: the founder has a log
+    c.launch_all();
+    for (std::uint64_t const id : {2U, 3U}) BOOST_TEST(c.stops_with(id, "empty directories"));
 }
 
 BOOST_AUTO_TEST_CASE(without_the_option_a_joiner_with_data_stays_out_of_an_empty_cluster) {
@@ -144,6 +148,17 @@ BOOST_AUTO_TEST_CASE(equal_initial_states_need_no_option_but_must_stay) {
     c.rows = {100, 100, 0};
     c.launch(3);
     BOOST_TEST(c.stops_with(3, "initial state differs"));
+}
+
+BOOST_AUTO_TEST_CASE(data_from_a_factory_needs_consent_too) {
+    bank c{{100, 0, 0}, 1};
+    auto o = bank::options(2, c);
+    c.configure(o);
+    bank::node_type joiner{c.context.get_executor(), o, [] { return with_rows(1); }};
+    outcome_of_call<quorate::start_report> started;
+    joiner.async_join(started.handler());
+    c.settle();
+    BOOST_TEST(started.ec == errc::store_foreign);
 }
 
 BOOST_AUTO_TEST_CASE(a_small_difference_is_a_warning) {

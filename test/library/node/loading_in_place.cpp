@@ -207,7 +207,7 @@ BOOST_AUTO_TEST_CASE(the_databases_of_another_cluster_need_consent_and_an_import
     BOOST_TEST(c.stops_with(3, "replace_data"));
 
     std::uint64_t importer = 1;
-    c.configure = [&](auto& o) { o.import_from = {importer}, o.replace_data = true; };
+    c.configure = [&](auto& o) { o.import_from = {importer}, o.replace_data = o.id.value != 1; };
     c.launch_all();
     BOOST_TEST(c.stops_with(1, "this node has no data"));
     BOOST_TEST(stores[3].total == 3);

@@ -46,11 +46,11 @@ BOOST_AUTO_TEST_CASE(an_observer_hears_the_life_of_a_node) {
     BOOST_TEST(c.text() == R"(starting
 disk: open
 waiting
-bootstrapping cluster ef4216cb1e3e1adf5a01861c9af18e32; waiting for all its members to answer
+bootstrapping cluster ef01c509a7caca905a01861c9af18e32; waiting for all its members to answer
 disk: sync
 running
-joined cluster ef4216cb1e3e1adf5a01861c9af18e32
-bootstrapped cluster ef4216cb1e3e1adf5a01861c9af18e32
+joined cluster ef01c509a7caca905a01861c9af18e32
+bootstrapped cluster ef01c509a7caca905a01861c9af18e32
 majority of {1}
 follower in term 1
 disk: sync

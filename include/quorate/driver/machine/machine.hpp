@@ -89,15 +89,9 @@ public:
     /// simulator's.
     std::optional<state_summary> summary() {
         if constexpr (machines::may_share_state<own> || machines::embeds_machine<own>) return {};
-        else return driver::summary_of(at_work_.machine());
+        else return driver::summary_of(machines::unwrapped(at_work_.machine()));
     }
-    /// Whether the machine holds something that a fresh one would not.
-    bool has_data() {
-        auto const& machine = at_work_.machine();
-        if constexpr (tells_of_data<own>) return machines::unwrapped(machine).has_data();
-        else if constexpr (is_in_place) return driver::summary_of(machine).bytes != 0;
-        else return driver::summary_of(machine) != driver::summary_of(*make());
-    }
+    bool has_data() { return driver::holds_data(machines::unwrapped(at_work_.machine())); }
     std::uint64_t state_digest() {
         if constexpr (machines::has_state_digest<own>)
             return machines::unwrapped(at_work_.machine()).state_digest();

@@ -6,6 +6,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/machines/markers.hpp>
@@ -35,24 +36,40 @@ struct state_summary {
     friend bool operator==(state_summary const&, state_summary const&) = default;
 };
 
-/// Leaves out what wrappers and later releases add to the state. Throws what `save` throws.
-template <class Machine>
-state_summary summary_of(Machine const& plain) {
-    using own = machines::unwrapped_type<Machine>;
-    state_summary summary{.version = machines::version_of<own>()};
-    if constexpr (!machines::saves_files<own>) {
+/// Of a machine without its wrappers, and without the fields of later releases. Throws what the
+/// machine throws.
+template <class M>
+state_summary summary_of([[maybe_unused]] M const& machine) {
+    state_summary summary{.version = machines::version_of<M>()};
+    if constexpr (!machines::saves_files<M>) {
+        codecs::field_filter const fields{machines::fields_of_release<typename M::command>(1)};
         writer out{{&summary, &state_summary::take}, 4096};
-        machines::save_with({machines::fields_of_release<typename own::command>(1)},
-                            machines::unwrapped(plain), out);
+        // A database need not be able to freeze before its first commit.
+        if constexpr (freezable_machine<M> && !durable_machine<M>)
+            machines::save_with(fields, machine.freeze(), out);
+        else machines::save_with(fields, machine, out);
         out.flush();
     }
     return summary;
 }
 
+/// Whether it holds something that an empty machine would not. A factory cannot provide that one,
+/// because it may load the very data.
 template <class M>
-concept tells_of_data = requires(M const& m) {
-    { m.has_data() } -> std::convertible_to<bool>;
-};
+bool holds_data(M const& machine) {
+    constexpr bool has_fresh = requires { requires std::same_as<decltype(machine.fresh()), M>; };
+    constexpr bool has_defaults = std::default_initializable<M> && machines::saves_fields<M>;
+    if constexpr (requires {
+                      { machine.has_data() } -> std::convertible_to<bool>;
+                  })
+        return machine.has_data();
+    else if constexpr (has_fresh && !in_place_machine<M>)
+        return driver::summary_of(machine) !=
+               driver::summary_of(*std::unique_ptr<M>{new M(machine.fresh())});
+    else if constexpr (has_defaults)
+        return driver::summary_of(machine) != driver::summary_of(*std::make_unique<M>());
+    else return driver::summary_of(machine).bytes != 0;
+}
 
 }  // namespace quorate::inline v1::driver
 

@@ -122,9 +122,8 @@ public:
         // To give the log up for that would do harm. One that has lost entries is lost anyway.
         bool const is_lost = seen.damaged || has_lost || log.joined == in_repair;
         if (is_lost && !seen.misread && !seen.other) start_->anew = log_base{};
-        if constexpr (queues_snapshot_jobs<Policies>)
-            if (machine.syncs() && !seen.damaged && !seen.misread && !seen.other)
-                return lost_database(own, log);
+        if (machine.syncs() && !seen.damaged && !seen.misread && !seen.other)
+            return lost_database(own, log);
         return none_usable(log, seen);
     }
 
@@ -260,8 +259,12 @@ private:
             auto const id = usable.back();
             usable.pop_back();
             progress.of += id.digest.bytes;
-            auto why = machine.traits().loads_in_place ? verify(id, progress, false) : failure{};
-            if (!why) why = load(id, machine, progress, &log);
+            // A store is overwritten only by an intact snapshot, and then completely.
+            bool const is_in_place = machine.traits().loads_in_place;
+            work_progress unstoppable;
+            auto why = is_in_place ? verify(id, progress, true) : failure{};
+            if (!why) why = load(id, machine, is_in_place ? unstoppable : progress, &log);
+            if (is_in_place && why.code == errc::machine_failed && usable.empty()) return why;
             if (why.code == errc::wrong_policies) return why;
             if (why && (why.code == errc::store_shortage || progress.must_end)) return why;
             bool const misread =
@@ -296,12 +299,15 @@ private:
                             "empty directory and replace the member"})};
     }
     static failure lost_database(machine_position const& own, recovered_log const& log) {
-        return {errc::store_corrupt,
-                codecs::concat({"the state machine's database is at entry ", own.at.index.value,
-                                ", which the log does not continue: it begins after entry ",
-                                log.base.index.value,
-                                "; put the database back, or drop this replica and add it again. "
-                                "After a power failure, check that sync_commits syncs"})};
+        return {
+            errc::store_corrupt,
+            codecs::concat(
+                {"the state machine's database is at entry ", own.at.index.value,
+                 ", which the log does not continue: it begins after entry ", log.base.index.value,
+                 queues_snapshot_jobs<Policies>
+                     ? "; put the database back, or drop this replica and add it again. "
+                     : "; put the database or the snapshots back, or replace the member. ",
+                 "After a power failure, check that sync_commits syncs"})};
     }
     /// The machine has committed this snapshot, and has no older state to return to.
     failure resume(snapshot_id const& id, recovered_log const& log) {
@@ -330,11 +336,13 @@ private:
     static failure foreign(machine_position const& own, recovered_log const& log) {
         return {
             errc::store_foreign,
-            codecs::concat(
-                {"the state machine's data belongs to store ", to_text(own.store),
-                 ", but this node's log belongs to store ", to_text(log.identity.store),
-                 "; if the log was lost or deleted, delete the state machine's data too",
-                 queues_snapshot_jobs<Policies> ? "" : ", or set replace_data (--replace-data)"})};
+            codecs::concat({"the state machine's data belongs to store ", to_text(own.store),
+                            ", but this node's log belongs to store ", to_text(log.identity.store),
+                            "; if the log was lost or deleted, delete the state machine's data too",
+                            queues_snapshot_jobs<Policies>
+                                ? ""
+                                : ", or set replace_data (--replace-data), which also lets "
+                                  "import_from start a new cluster with that data"})};
     }
     /// Removes the parts of which this holds. One that cannot be removed now is tried again.
     template <class Condition>
