@@ -191,15 +191,16 @@ namespace quorate::inline v1::quorums {
 /// that may be equal says so by `symmetric()`.
 template <quorum_rule Q>
 constexpr bool is_symmetric(Q const& q) {
-    if constexpr (symmetric_quorum_rule<Q>) return true;
+    if constexpr (!split_quorum_rule<Q>) return true;
     else if constexpr (requires {
                            { q.symmetric() } -> std::same_as<bool>;
                        })
         return q.symmetric();
     else {
-        QUORATE_WARN_IF_PUBLIC(
-            Q, symmetric,
-            "quorum_system: symmetric is ignored; it must be public bool symmetric() const");
+        if constexpr (!symmetric_quorum_rule<Q>)
+            QUORATE_WARN_IF_PUBLIC(
+                Q, symmetric,
+                "quorum_system: symmetric is ignored; it must be public bool symmetric() const");
         return false;
     }
 }

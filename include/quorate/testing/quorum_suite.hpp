@@ -91,7 +91,8 @@ public:
     }
     /// The laws of a symmetric system are checked only for its commit quorums.
     void symmetry() {
-        if (quorums::split_quorum_rule<Q> && quorums::is_symmetric(q_))
+        if (quorums::split_quorum_rule<Q> &&
+            (quorums::symmetric_quorum_rule<Q> || quorums::is_symmetric(q_)))
             for_sets([&](slot_set s) {
                 expect(commits(q_, s) == elects(q_, s),
                        "symmetric: if commits and elects differ, it must return false, and the "

@@ -265,4 +265,14 @@ BOOST_AUTO_TEST_CASE(with_distinct_terms_elections_need_not_meet_but_commits_mee
     BOOST_TEST(static_cast<bool>(intersecting(q)));
 }
 
+BOOST_AUTO_TEST_CASE(an_unused_is_quorum_does_not_hide_unsafe_elections) {
+    struct three_answers : counts {
+        bool is_quorum(slot_set s) const { return commits(s); }
+    };
+    three_answers const unsafe{{3, 2, 1}};
+    BOOST_TEST(unsafe.is_quorum(slot_set::first(2)));
+    BOOST_TEST(!lawful(unsafe));
+    BOOST_TEST(lawful(three_answers{{3, 2, 2}}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
