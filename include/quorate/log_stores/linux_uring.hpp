@@ -111,23 +111,26 @@ public:
     bool open(int lock = -1) {
         if (ring_ >= 0) return true;
         lock_ = lock;
+        opened_by_ = ::getpid();
         int const empty_slot = -1;
         if (map_rings() && change(uring::registration::add_files, &empty_slot)) return true;
         close();
         return false;
     }
-    /// Blocks until no write is in flight.
+    /// Blocks until no write is in flight. A forked child shares the ring, and leaves the parent's
+    /// write and lock alone.
     void close() {
         if (ring_ < 0) return;
-        if (is_in_flight_) collect();
+        bool const is_own = opened_by_ == ::getpid();
+        if (is_own && is_in_flight_) collect();
         // Older kernels drop a replaced file up to a second later. The lock must not wait for that.
-        change(uring::registration::remove_files, nullptr);
+        if (is_own) change(uring::registration::remove_files, nullptr);
         for (auto* const memory : {&rings_, &submissions_})
             if (auto const old = std::exchange(*memory, {}); !old.empty())
                 ::munmap(old.data(), old.size());
         ::close(std::exchange(ring_, -1));
         signal_ = -1;
-        reads_flags_ = holds_lock_ = false;
+        reads_flags_ = holds_lock_ = is_in_flight_ = false;
     }
     /// Call it when writes pause. The kernel frees a ring some milliseconds after its process has
     /// ended, so a ring that always held the lock would delay every restart. It does nothing while
@@ -261,6 +264,7 @@ private:
     int ring_ = -1;    ///< negative while the queue is closed
     int signal_ = -1;  ///< the eventfd that is registered with the ring
     int lock_ = -1;
+    ::pid_t opened_by_ = 0;
     bool holds_lock_ = false;
     bool is_in_flight_ = false;
     bool reads_flags_ = false;

@@ -57,10 +57,12 @@ public:
         file(int descriptor, std::string path) : descriptor_{descriptor}, path_{std::move(path)} {}
         file(file&& other) noexcept
             : descriptor_{std::exchange(other.descriptor_, -1)},
+              locked_by_{std::exchange(other.locked_by_, 0)},
               direct_{std::exchange(other.direct_, {})},
               path_{std::move(other.path_)} {}
         file& operator=(file&& other) noexcept {
             std::swap(descriptor_, other.descriptor_);
+            std::swap(locked_by_, other.locked_by_);
             std::swap(direct_, other.direct_);
             std::swap(path_, other.path_);
             return *this;
@@ -68,6 +70,9 @@ public:
         // An error of close is of no use: what had to be durable was synced, and the rest may be
         // lost.
         ~file() {
+            // A forked child shares the lock. Closing alone would leave it to the child, and the
+            // child must not take it from its parent.
+            if (locked_by_ != 0 && locked_by_ == ::getpid()) ::flock(descriptor_, LOCK_UN);
             if (descriptor_ >= 0) ::close(descriptor_);
             for (auto const& each : direct_)
                 if (each.writer) ::close(each.descriptor);
@@ -89,6 +94,7 @@ public:
         };
 
         int descriptor_ = -1;
+        ::pid_t locked_by_ = 0;  ///< 0 unless this is a lock file
         std::array<direct_opening, 2> direct_{};
         std::string path_;
     };
@@ -112,6 +118,8 @@ public:
     failure remove_directory(std::string const& path);
     /// The size of the file system that holds the directory; nothing if the system does not tell.
     static std::optional<disk_space> free_space(std::string const& directory);
+    /// The lock ends when this process destroys `out`, so first close each `direct_writer` that it
+    /// protects (rule: lock-outlasts-writes).
     failure lock(std::string const& path, file& out);
     failure open(std::string const& path, file_mode mode, file& out);
     failure write(file& f, std::uint64_t offset, std::span<bytes_view const> parts);
@@ -424,6 +432,7 @@ inline failure posix_files::lock(std::string const& path, file& out) {
                                      : "; stop that process, or use another path";
         return {errc::store_locked, codecs::concat({path, ": lock held by process ", pid, hint})};
     }
+    f.locked_by_ = ::getpid();
     // Who held the file may have removed it since this call opened it. Another process would then
     // make a new one, and lock that.
     struct ::stat locked {};

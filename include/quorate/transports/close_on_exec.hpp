@@ -34,6 +34,25 @@ void set_close_on_exec(Socket& socket) {
 #endif
 }
 
+/// Closes sockets and acceptors so that they end even if a forked child still has their
+/// descriptors. In such a child, it only closes the descriptor, and the parent's socket lives on.
+class socket_closer {
+public:
+    template <class Socket>
+    void close(Socket& socket) const {
+#ifndef _WIN32
+        if (socket.is_open() && owner_ == ::getpid()) ::shutdown(socket.native_handle(), SHUT_RDWR);
+#endif
+        boost::system::error_code ignored;
+        socket.close(ignored);
+    }
+
+private:
+#ifndef _WIN32
+    ::pid_t owner_ = ::getpid();
+#endif
+};
+
 #if defined(SOCK_CLOEXEC) && !defined(__APPLE__)
 /// Hands the result of `socket` or `accept4` to Asio. A negative one is the error in `errno`.
 template <class Socket, class Protocol>

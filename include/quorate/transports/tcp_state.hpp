@@ -120,6 +120,7 @@ private:
     local_identity self_;
     std::string local_address_;
     std::optional<acceptor_type> acceptor_;
+    socket_closer closer_;
     std::optional<timer_type> accept_pause_;
     accepted_list<incoming> incoming_;
     dialler dialler_{*this};
@@ -252,6 +253,7 @@ template <class Transport, class Executor, class Receiver>
 void tcp_state<Transport, Executor, Receiver>::close() {
     if (!receiver_) return;
     receiver_ = nullptr;
+    if (acceptor_) closer_.close(*acceptor_);
     acceptor_.reset();
     accept_pause_.reset();
     incoming_.close();

@@ -44,6 +44,10 @@ public:
     static failure vouch(peer_claim const&) { return {}; }
     /// What was wrong with the other side, if the stream has ended for that.
     static failure why() { return {}; }
+    void close(boost::system::error_code&) { closer_.close(socket()); }
+
+private:
+    socket_closer closer_;
 };
 
 }  // namespace quorate::inline v1::transports

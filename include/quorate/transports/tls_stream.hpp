@@ -129,7 +129,7 @@ public:
             socket_.non_blocking(true, ec);
             if (!ec) socket_.write_some(boost::asio::buffer(session_->output()), ec);
         }
-        socket_.close(ec);
+        closer_.close(socket_);
     }
 
 private:
@@ -220,6 +220,7 @@ private:
     }
 
     socket_type socket_;
+    socket_closer closer_;
     tls_credentials credentials_;
     tls_names names_;
     std::optional<tls_session> session_;

@@ -116,10 +116,16 @@ BOOST_AUTO_TEST_CASE(a_queue_keeps_the_lock_until_its_write_is_collected) {
     log_stores::posix::uring_queue queue;
     BOOST_REQUIRE(queue.open(lock.descriptor()));
     BOOST_REQUIRE(queue.submit(-1, 0, {}, -1));
-    lock = {};
+    auto const child = ::fork();  // it must take neither the write nor the lock
+    if (child == 0) {
+        queue.close();
+        ::_exit(0);
+    }
+    BOOST_REQUIRE(::waitpid(child, nullptr, 0) == child);
+    disable(lock.descriptor());  // as the end of the process would
     log_stores::posix_files::file const other{::open(path.c_str(), O_RDONLY | O_CLOEXEC), path};
     queue.release_lock();
-    BOOST_TEST(::flock(other.descriptor(), LOCK_EX | LOCK_NB) != 0);
+    BOOST_REQUIRE(::flock(other.descriptor(), LOCK_EX | LOCK_NB) != 0);
     queue.collect();
     queue.release_lock();
     BOOST_TEST(::flock(other.descriptor(), LOCK_EX) == 0);  // it would wait forever otherwise

@@ -13,6 +13,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <quorate/transports/close_on_exec.hpp>
 #include <span>
 #include <string>
 #include <string_view>
@@ -167,10 +168,7 @@ public:
         drain(owner, 64U << 20U);
     }
     /// Closes at once, and cancels a pending read or write.
-    void close_now() {
-        error_code ignored;
-        socket_.close(ignored);
-    }
+    void close_now() { closer_.close(socket_); }
 
 private:
     void set_option(int level, int option, int value) {
@@ -205,6 +203,7 @@ private:
     }
 
     Socket socket_;
+    transports::socket_closer closer_;
     std::unique_ptr<Tls> tls_;
     boost::asio::steady_timer timer_;  // limits a graceful close
     std::array<char, 16384> input_;

@@ -119,9 +119,8 @@ public:
 #endif
     }
     void close() {
-        error_code ignored;
         for (auto& a : acceptors_) {
-            a.port.close(ignored);
+            closer_.close(a.port);
             a.pause.cancel();
         }
     }
@@ -196,6 +195,7 @@ private:
     }
 
     Executor executor_;
+    transports::socket_closer closer_;
     std::list<acceptor> acceptors_;  // pending operations refer to them
     std::string host_;               // as it was given
     std::uint16_t port_ = 0;
