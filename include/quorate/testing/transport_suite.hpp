@@ -4,16 +4,20 @@
 #define QUORATE_TESTING_TRANSPORT_SUITE_HPP
 
 #include <algorithm>
+#include <array>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <quorate/testing/finding_list.hpp>
 #include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/transport_samples.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <string>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -25,7 +29,9 @@
 ///
 /// The callable gives the options of a new endpoint that can reach the others. Endpoints share one
 /// io_context, which the suite runs. What takes more than ten seconds, or than the second argument,
-/// counts as not happening.
+/// counts as not happening. The endpoints have the IDs 1 to 3.
+///
+/// `report_down` and `report_question` are optional, so the suite finds only wrong calls of them.
 namespace quorate::inline v1::testing {
 
 /// What an endpoint told its receiver.
@@ -40,6 +46,10 @@ struct transport_record {
     std::vector<loss> lost;
     std::vector<errc> refused;
     std::vector<std::pair<peer_identity, errc>> answers;
+    std::vector<peer_identity> askers;
+    std::vector<node_id> down;
+    std::thread::id own_thread = std::this_thread::get_id();
+    bool called_elsewhere = false;
     bool inside_call = false;  ///< set while the suite calls the endpoint
     bool called_inside = false;
     bool closed = false;
@@ -67,7 +77,16 @@ struct transport_record {
         answers.emplace_back(peer, why.code);
     }
     void on_certificate(certificate_status const&) { note(); }
+    void on_asked(peer_identity const& peer) {
+        note();
+        askers.push_back(peer);
+    }
+    void on_down(node_id id) {
+        note();
+        down.push_back(id);
+    }
     void note() {
+        called_elsewhere = called_elsewhere || own_thread != std::this_thread::get_id();
         called_inside = called_inside || inside_call;
         called_after_close = called_after_close || closed;
     }
@@ -97,21 +116,33 @@ public:
         auto who = self_;
         who.quorum_kinds = std::move(kinds);
         who.configuration = at;
+        introduce(who);
+    }
+    void introduce(local_identity const& who) {
         call([&] { endpoint_.introduce(who); });
+    }
+    void bind_cluster(cluster_id c) {
+        call([&] { endpoint_.bind_cluster(c); });
     }
     void ask(std::uint64_t id, std::string const& address) {
         call([&] { endpoint_.ask({id}, address); });
     }
-    void connect(transport_probe const& to) {
-        call([&] { endpoint_.connect(to.self_.self.id, to.address()); });
+    void connect(transport_probe const& to) { connect(to.self_.self.id, to.address()); }
+    void connect(node_id id, std::string const& addresses) {
+        call([&] { endpoint_.connect(id, addresses); });
     }
     void disconnect(transport_probe const& from) {
         call([&] { endpoint_.disconnect(from.self_.self.id); });
     }
+    /// As in a reply, the start number is not that of the sender.
+    message message_to(transport_probe const& to, decltype(message::body) const& body) const {
+        return {self_.self, to.self_.self, {0x5'0000'0005}, {0x6'0000'0006}, body};
+    }
     bool send(transport_probe const& to, decltype(message::body) body, entry_runs entries = {},
               shared_bytes beside = {}) {
-        parcel p{
-            {self_.self, to.self_.self, {5}, {1}, body}, std::move(entries), std::move(beside)};
+        return send({message_to(to, body), std::move(entries), std::move(beside)});
+    }
+    bool send(parcel p) {
         return call([&] { return endpoint_.send(std::move(p)); });
     }
     void flush() {
@@ -169,8 +200,8 @@ public:
 
     void exchange() {
         boost::asio::io_context ctx;
-        probe a{ctx, make_options_(), probe::identity(1), wait_max_};
-        probe b{ctx, make_options_(), probe::identity(2), wait_max_};
+        probe a{*this, ctx, probe::identity(1)};
+        probe b{*this, ctx, probe::identity(2)};
         expect(!a.send(b, messages::timeout_now{}), "send: must return false without a connection");
         expect(!a.listen() && !b.listen(), "listen: must succeed");
         expect(!a.address().empty(), "local_address: must return the listening address");
@@ -187,36 +218,54 @@ public:
                "on_parcel: must deliver the message unchanged");
         expect(b.record.clusters[0] == probe::identity(1).cluster,
                "on_parcel: must report the sender's cluster");
-        expect(has_peer(a, 2) && has_peer(b, 1), "on_peer: must be called on both sides");
-        expect(!a.record.called_inside && !b.record.called_inside,
-               "the receiver's callbacks must be posted, not run inside a call to the transport");
+        expect(has_peer(a, probe::identity(2).self) && has_peer(b, probe::identity(1).self),
+               "on_peer: must be called on both sides");
         expect(a.record.lost.empty() && a.record.refused.empty(),
                "receiver: must not get on_lost or on_refused for a healthy connection");
         a.close();
         expect(b.run_until([&] { return !b.record.lost.empty(); }),
                "on_lost: must be called when a peer closes");
-        expect(!a.record.called_after_close, "close: the receiver must not be called afterwards");
     }
 
-    /// One endpoint dials another one, and then loses the connection.
+    /// One endpoint dials another one, loses the connection, and finds its replacement elsewhere.
     void loss() {
         boost::asio::io_context ctx;
-        probe a{ctx, make_options_(), probe::identity(1), wait_max_};
-        probe b{ctx, make_options_(), probe::identity(2), wait_max_};
-        if (a.listen() || b.listen()) return;
-        a.connect(b);
-        if (!a.deliver(b, messages::heartbeat{{1}, 2, {3}})) return;
-        b.close();
+        probe a{*this, ctx, probe::identity(1)};
+        std::optional<probe> b{std::in_place, *this, ctx, probe::identity(2)};
+        auto wiped = probe::identity(2);
+        wiped.self.store.low = 2;
+        probe moved{*this, ctx, wiped};
+        if (a.listen() || b->listen() || moved.listen()) return;
+        auto const address = b->address();
+        a.connect(*b);
+        if (!a.deliver(*b, messages::heartbeat{{1}, 2, {3}})) return;
+        b->close();
         expect(a.run_until([&] { return !a.record.lost.empty(); }) && a.record.lost[0].dialled,
                "on_lost: must set `dialled` on the side that connected");
+        expect(a.record.lost.empty() || a.record.lost[0].id == node_id{2},
+               "on_lost: must report the peer's ID");
+        a.ask(2, address);
+        expect(a.run_until([&] { return !a.record.answers.empty(); }) &&
+                   a.record.answers[0].second != errc::ok,
+               "ask: must end in a call of on_answer with an error if nobody is at the address");
+        b.reset();
+        a.connect({2}, address + "," + moved.address());
+        if (!a.run_until([&] { return has_peer(a, wiped.self); }) ||
+            !a.deliver(moved, messages::timeout_now{}))
+            return expect(
+                false, "connect: must replace the earlier address, and try each address of a list");
+        a.close();
+        expect(moved.run_until([&] { return !moved.record.lost.empty(); }) &&
+                   !moved.record.lost[0].dialled,
+               "on_lost: must be called without `dialled` on the side that accepted");
     }
 
     /// Checks what each endpoint learns of the other one, and that `disconnect` ends both
     /// connections of the pair.
     void introduction() {
         boost::asio::io_context ctx;
-        probe a{ctx, make_options_(), probe::identity(1), wait_max_};
-        probe b{ctx, make_options_(), probe::identity(2), wait_max_};
+        probe a{*this, ctx, probe::identity(1)};
+        probe b{*this, ctx, probe::identity(2)};
         expect(!a.listen() && !b.listen(), "listen: must succeed");
         b.introduce({"majority"}, {{5}, {9}});
         b.connect(a);
@@ -255,8 +304,8 @@ public:
     /// Checks that a question is answered, and that no connection comes of it or ends by it.
     void question() {
         boost::asio::io_context ctx;
-        probe a{ctx, make_options_(), probe::identity(1), wait_max_};
-        probe b{ctx, make_options_(), probe::identity(2), wait_max_};
+        probe a{*this, ctx, probe::identity(1)};
+        probe b{*this, ctx, probe::identity(2)};
         expect(!a.listen() && !b.listen(), "listen: must succeed");
         a.connect(b);
         expect(a.deliver(b, messages::timeout_now{}), "send: the message must arrive");
@@ -278,12 +327,13 @@ public:
         expect(a.deliver(b, messages::timeout_now{}) && b.record.lost.empty() &&
                    a.record.lost.empty() && met == a.record.peers.size() + b.record.peers.size(),
                "ask: a query for a peer's identity must not affect existing connections");
+        expect(b.record.askers.size() <= 1, "report_question: must not report a refused peer");
     }
 
     void bytes_beside() {
         boost::asio::io_context ctx;
-        probe a{ctx, make_options_(), probe::identity(1), wait_max_};
-        probe b{ctx, make_options_(), probe::identity(2), wait_max_};
+        probe a{*this, ctx, probe::identity(1)};
+        probe b{*this, ctx, probe::identity(2)};
         expect(!a.listen() && !b.listen(), "listen: must succeed");
         a.connect(b);
         entry_runs const runs{make_run(4, 5, 1, 100), make_run(4, 6, 1, 70000)};
@@ -296,12 +346,28 @@ public:
                "on_parcel: must deliver the body unchanged");
         expect(joined(b.record.parcels[2].entries) == joined(runs),
                "on_parcel: must deliver the entries unchanged");
+        log_index next_entry{5};
+        for (auto const& run : b.record.parcels[2].entries) {
+            expect(run.first == next_entry && check_run(run.first, run.count, run.bytes),
+                   "on_parcel: must report the first index and the count of each run of entries");
+            next_entry = next(run.last());
+        }
+        expect(a.deliver(b, messages::forward_reply{1}, {}, pattern(50)) &&
+                   same(b.record.parcels.back().body, pattern(50)),
+               "on_parcel: must deliver the result of a forwarded write");
+        // RPC systems often drop a message above 4 MiB.
+        entry_runs const large{make_run(4, 5, 1, std::size_t{5} << 20U)};
+        auto const before = b.record.parcels.size();
+        if (!a.send(b, messages::append{{1}, 2, {{4}, {4}}, 1, {}}, large)) return;
+        a.flush();
+        expect(a.run_until([&] { return before < b.record.parcels.size(); }),
+               "send: an accepted entry of 5 MiB must arrive");
     }
 
     void bound() {
         boost::asio::io_context ctx;
-        probe a{ctx, make_options_(), probe::identity(1), wait_max_};
-        probe b{ctx, make_options_(), probe::identity(2), wait_max_};
+        probe a{*this, ctx, probe::identity(1)};
+        probe b{*this, ctx, probe::identity(2)};
         expect(!a.listen() && !b.listen(), "listen: must succeed");
         a.connect(b);
         expect(a.run_until([&] { return a.send(b, messages::timeout_now{}); }),
@@ -320,9 +386,9 @@ public:
     /// one of them decides, if these are the reason.
     void refusal(errc expected, local_identity const& other, std::vector<std::string> kinds = {}) {
         boost::asio::io_context ctx;
-        probe a{ctx, make_options_(), probe::identity(1), wait_max_};
-        probe b{ctx, make_options_(), probe::identity(2), wait_max_};
-        probe c{ctx, make_options_(), other, wait_max_};
+        probe a{*this, ctx, probe::identity(1)};
+        probe b{*this, ctx, probe::identity(2)};
+        probe c{*this, ctx, other};
         expect(!a.listen() && !b.listen() && !c.listen(), "listen: must succeed");
         if (!kinds.empty()) c.introduce(std::move(kinds), {{5}, {9}});
         c.connect(a);
@@ -337,17 +403,189 @@ public:
                "differs between the peers");
         expect(!c.send(a, messages::timeout_now{}) && a.record.peers.empty(),
                "refusal: a refused peer must not be connected");
+        expect(c.record.down.empty(), "report_down: must not report a peer that answers");
         b.connect(a);
         expect(b.deliver(a, messages::timeout_now{}),
                "refusal: refusing one peer must not affect the connections of others");
     }
 
-private:
-    using probe = transport_probe<Transport>;
+    void every_message() {
+        boost::asio::io_context ctx;
+        probe a{*this, ctx, probe::identity(1)};
+        probe b{*this, ctx, probe::identity(2)};
+        if (a.listen() || b.listen()) return;
+        a.connect(b);
+        auto const& got = b.record.parcels;
+        for (auto const& body : sample_messages()) {
+            if (!a.deliver(b, body))
+                return expect(false, "send: every kind of message must arrive");
+            expect(got.back().message == a.message_to(b, body),
+                   "on_parcel: must deliver every field of every kind of message unchanged");
+        }
+        // A wiped node must not take a message for its earlier store as its own.
+        auto const altered = a.message_to(b, messages::read_index{1});
+        auto stale = altered;
+        stale.to.store.low = 9;
+        a.send({stale, {}, {}});
+        a.deliver(b, messages::timeout_now{});
+        expect(std::ranges::find(got, altered, &parcel::message) == got.end(),
+               "on_parcel: must not replace the store ID in message::to");
+    }
 
-    static bool has_peer(probe const& p, std::uint64_t id) {
-        return std::ranges::any_of(
-            p.record.peers, [&](auto const& peer) { return peer.who == probe::identity(id).self; });
+    void every_identity_field() {
+        boost::asio::io_context ctx;
+        auto const first = with_announcements(probe::identity(1), 1);
+        auto const second = with_announcements(probe::identity(2), 2);
+        probe a{*this, ctx, first};
+        probe b{*this, ctx, second};
+        if (a.listen() || b.listen()) return;
+        a.connect(b);
+        expect(a.deliver(b, messages::timeout_now{}), "send: the message must arrive");
+        for (auto const& peer : a.record.peers) compare("on_peer", peer, second);
+        for (auto const& peer : b.record.peers) compare("on_peer", peer, first);
+        compare_answer(a, b, second, "on_answer");
+
+        auto later = with_announcements(second, 3);
+        later.first_members.clear();
+        later.cluster = {};  // `introduce` must ignore it
+        b.introduce(later);
+        later.cluster = second.cluster;
+        compare_answer(a, b, later, "on_answer after introduce");
+        for (auto const& peer : b.record.askers) compare("report_question", peer, first);
+    }
+
+    /// A node without a cluster connects, and is bound to one while its connections are open.
+    void joiner() {
+        boost::asio::io_context ctx;
+        auto unbound = probe::identity(2);
+        auto const cluster = std::exchange(unbound.cluster, {});
+        unbound.quorum_kinds.clear();
+        unbound.configuration = {};
+        probe a{*this, ctx, probe::identity(1)};
+        probe b{*this, ctx, unbound};
+        if (a.listen() || b.listen()) return;
+        a.connect(b);
+        b.connect(a);
+        auto const is_dialled = [](peer_identity const& p) { return !p.answered_at.empty(); };
+        if (!a.deliver(b, messages::timeout_now{}) ||
+            !b.run_until([&] { return std::ranges::any_of(b.record.peers, is_dialled); }))
+            return expect(false, "handshake: must accept a node that has no cluster yet");
+        expect(b.record.clusters[0] == cluster, "on_parcel: must report the sender's cluster");
+        for (auto const& peer : a.record.peers) compare("on_peer", peer, unbound);
+
+        b.bind_cluster(cluster);
+        b.flush();
+        auto const is_bound = [&](peer_identity const& p) { return p.cluster == cluster; };
+        expect(a.run_until([&] { return std::ranges::any_of(a.record.peers, is_bound); }),
+               "bind_cluster: a connected peer must get on_peer with the cluster");
+        expect(
+            b.deliver(a, messages::timeout_now{}) && a.record.clusters[0] == cluster,
+            "bind_cluster: later parcels must arrive with the cluster, also on open connections");
+        unbound.cluster = cluster;
+        compare_answer(a, b, unbound, "on_answer after bind_cluster");
+    }
+
+    /// A peer refuses, and later accepts without another call of `connect`.
+    void retry() {
+        boost::asio::io_context ctx;
+        auto other = probe::identity(2);
+        other.quorum = "one_of(majority,another)";
+        other.quorum_kinds = {"another"};
+        probe a{*this, ctx, probe::identity(1)};
+        probe b{*this, ctx, other};
+        probe c{*this, ctx, probe::identity(3)};
+        if (a.listen() || b.listen()) return;
+        a.connect(b);
+        if (!a.run_until([&] { return !a.record.refused.empty(); })) return;
+        b.introduce({"majority"}, {{5}, {9}});
+        if (c.listen()) return;  // a transport without timers dials when an endpoint appears
+        expect(a.deliver(b, messages::timeout_now{}),
+               "connect: must dial again after a failed attempt");
+    }
+
+    /// Programs of different releases, and witnesses, must meet exactly if `judge` lets them.
+    void command_types() {
+        auto const own = with_commands(probe::identity(1), 2, 2);
+        auto witness = with_commands(probe::identity(2), 1, 2);
+        witness.self.store.high = witness_mark;
+        handshake(own, witness, true,
+                  "handshake: must accept a witness, whatever its command types are");
+        handshake(own, with_commands(probe::identity(2), 3, 2), true,
+                  "handshake: must accept a peer with more commands if the cluster has a level");
+        auto older = with_commands(probe::identity(2), 1, 1);
+        older.configuration = {{1}, {1}};
+        handshake(own, older, false,
+                  "handshake: must refuse a peer that lacks commands of the cluster's level");
+        static constexpr std::array<std::uint64_t, 3> changed{11, 22, 23};
+        for (auto const types : {&local_identity::commands, &local_identity::results}) {
+            auto other = with_commands(probe::identity(2), 3, 2);
+            other.*types = known_types::of(changed);
+            handshake(own, other, false,
+                      "handshake: must refuse a peer whose common commands or results differ");
+        }
+    }
+
+private:
+    /// An endpoint that reports at its end whether the receiver was ever called at a wrong time.
+    class probe : public transport_probe<Transport> {
+    public:
+        probe(transport_scenarios& run, boost::asio::io_context& ctx, local_identity const& self)
+            : transport_probe<Transport>{ctx, run.make_options_(), self, run.wait_max_},
+              run_{run} {}
+        ~probe() {
+            run_.expect(
+                !this->record.called_inside,
+                "the receiver's callbacks must be posted, not run inside a call to the transport");
+            run_.expect(!this->record.called_elsewhere,
+                        "the receiver must be called on the endpoint's executor");
+            run_.expect(!this->record.called_after_close,
+                        "close: the receiver must not be called afterwards");
+        }
+
+    private:
+        finding_list& run_;
+    };
+
+    /// Each side dials once, because sometimes only one of them can see a difference.
+    void handshake(local_identity const& one, local_identity const& other, bool is_accepted,
+                   char const* rule) {
+        for (bool const is_reversed : {false, true}) {
+            boost::asio::io_context ctx;
+            probe a{*this, ctx, is_reversed ? other : one};
+            probe b{*this, ctx, is_reversed ? one : other};
+            if (a.listen() || b.listen()) return;
+            a.connect(b);
+            a.run_until([&] { return !a.record.peers.empty() || !a.record.refused.empty(); });
+            expect(a.record.peers.empty() != is_accepted, rule);
+        }
+    }
+    void compare(std::string const& call, peer_identity const& got, local_identity const& sent) {
+        auto const field = [&](bool is_equal, char const* name) {
+            expect(is_equal, call + ": must report the peer's `" + name + "`");
+        };
+        field(got.who == sent.self, "who");
+        field(got.start == sent.start, "start");
+        field(got.cluster == sent.cluster, "cluster");
+        field(!got.address.empty(), "address");
+        field(got.configuration == sent.configuration, "configuration");
+        field(got.first_members == sent.first_members, "first_members");
+        field(got.level_most == sent.commands.level, "level_most");
+        field(got.announced == sent.announced, "announced");
+        field(got.knows_witnesses == sent.knows_witnesses, "knows_witnesses");
+    }
+    void compare_answer(probe& asker, probe const& asked, local_identity const& sent,
+                        std::string const& call) {
+        auto& answers = asker.record.answers;
+        answers.clear();
+        asker.ask(sent.self.id.value, asked.address());
+        if (asker.run_until([&] { return !answers.empty(); }))
+            compare(call, answers[0].first, sent);
+        else expect(false, "ask: a query for a peer's identity must end in a call of on_answer");
+    }
+
+    static bool has_peer(probe const& p, member_id who) {
+        return std::ranges::any_of(p.record.peers,
+                                   [&](auto const& peer) { return peer.who == who; });
     }
     static shared_bytes pattern(std::size_t size) {
         auto bytes = shared_bytes::allocate(size);
@@ -381,6 +619,11 @@ std::vector<std::string> transport_suite(MakeOptions make_options,
     run.question();
     run.bytes_beside();
     run.bound();
+    run.every_message();
+    run.every_identity_field();
+    run.joiner();
+    run.retry();
+    run.command_types();
     auto other = transport_probe<Transport>::identity(3);
     other.cluster = {0xD, 0};
     run.refusal(errc::wrong_cluster, other);
