@@ -23,7 +23,11 @@
 #include <vector>
 
 /// The contract of a transport: it carries parcels between nodes. It may lose, delay, duplicate and
-/// reorder parcels, it never alters one, and it never blocks.
+/// reorder parcels, it never alters one, and it never blocks. On a healthy connection, every kind
+/// of message must arrive, with entries of up to 64 MiB.
+///
+/// To use your own port or RPC system, prefer `transports::supplied`, which meets this contract for
+/// you. Otherwise take the codecs and the checks of the handshake from transports/wire_codec.hpp.
 ///
 /// A transport policy `T` has `T::options` and a member template `T::endpoint<Executor, Receiver>`,
 /// made from (Executor const&, T::options const&, Receiver&). The node calls the endpoint on that
@@ -44,13 +48,16 @@ struct parcel {
     std::uint64_t group = 0;  ///< used only by endpoints of `transports::any_group`
 };
 
-/// What a node says about itself in the handshake.
+/// What a node says about itself in the handshake. On both sides, `transports::judge` decides
+/// whether two identities are compatible. A transport reports a peer with every field that
+/// `transports::to_peer` sets, because joining, upgrades and the autopilot depend on them.
 struct local_identity {
     member_id self;
     start_number start;
     cluster_id cluster;  ///< none for a joiner that is not bound yet
     /// Of the command codec. It must be the same on both sides, unless the cluster has a level:
-    /// then the alternatives must that both know (rule: types-agree).
+    /// then the alternatives that both know must agree (rule: types-agree). A witness reads no
+    /// commands, so its types are not compared.
     std::uint64_t fingerprint = 0;
     std::string terms{};  ///< the name of its term policy: must be the same on both sides
     /// The name of its quorum type, which says what it can decode (quorum_kind.hpp).
@@ -66,7 +73,7 @@ struct local_identity {
     std::uint32_t level = 0;  ///< of that configuration (membership::era)
     known_types commands{};   ///< of its machine; none of protocol version 2
     known_types results{};
-    /// A transport passes these on in `peer_identity`. With one that does not, peers know none.
+    /// Without these, peers cannot redirect clients, and the autopilot admits no server.
     announced_addresses announced{};
     bool knows_witnesses = true;    ///< false before protocol version 5
     bool knows_state_types = true;  ///< false before protocol version 6
@@ -86,7 +93,8 @@ template <class R>
 concept transport_receiver = requires(R& r, parcel&& p, cluster_id c, peer_identity const& peer,
                                       node_id id, bool dialled, failure const& why,
                                       certificate_status const& own) {
-    r.on_parcel(std::move(p), c);  // c: the cluster that the sender's handshake named
+    // c: the sender's cluster, from its handshake or its later `bind_cluster`.
+    r.on_parcel(std::move(p), c);
     // A handshake with this peer succeeded, dialled or accepted. A peer that called and is bound to
     // no cluster is told of when it is bound: until then it may be anybody.
     r.on_peer(peer);
@@ -110,18 +118,20 @@ concept transport_endpoint = requires(E& e, local_identity const& self, node_id 
                                       std::string const& address, parcel&& p, cluster_id c) {
     // From now on it accepts connections; a failure names the address.
     { e.listen(self) } -> std::same_as<failure>;
-    // This node now belongs to that cluster: later handshakes say it.
+    // This node now belongs to that cluster. Later handshakes say so, and open connections must be
+    // told or dialled again: each peer that this node dials gets `on_peer` with the cluster, and
+    // the cluster with each later parcel. Otherwise peers drop all that a joiner sends.
     { e.bind_cluster(c) } -> std::same_as<void>;
     // Later handshakes say this of the node. Its address and its cluster stay what they are.
     { e.introduce(self) } -> std::same_as<void>;
-    // Keeps dialling that node. Replaces an earlier address. Several addresses, separated by
-    // commas, are tried in turn.
+    // Keeps dialling that node, also after a loss or a refusal. Replaces an earlier address.
+    // Several addresses, separated by commas, are tried in turn.
     { e.connect(id, address) } -> std::same_as<void>;
     // Ends all connections with that node, on whichever side they began, and does not call
     // `on_lost` for them. If that node dials again, it is met again.
     { e.disconnect(id) } -> std::same_as<void>;
     // Asks once who answers at that address. This makes no connection, and touches none that
-    // there is with that node.
+    // there is with that node. It ends in `on_answer` even if nobody is there.
     { e.ask(id, address) } -> std::same_as<void>;
     // Sends to p.message.to.id. False if it was dropped: the queue is full, or there is no
     // link.

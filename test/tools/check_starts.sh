@@ -36,7 +36,7 @@ start_scripts() {
 }
 
 start_packages() {
-    packages_exist go devices book ways others && install_newest --dry-run >/dev/null
+    packages_exist go grpc devices book ways others && install_newest --dry-run >/dev/null
 }
 
 start_programs() {

@@ -22,6 +22,7 @@ packages_of() { # packages_of GROUP...
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
     sqlite) echo libsqlite3-dev ;;
     stores) echo librocksdb-dev ;;
+    grpc) echo libgrpc++-dev libprotobuf-dev protobuf-compiler-grpc ;;
     devices) echo runsc xfsprogs btrfs-progs ;; # for power cuts
     peers) echo libraft-dev libuv1-dev ;;       # the benchmark compares with cowsql/raft
     service) echo systemd ;;                    # it verifies the unit files

@@ -53,7 +53,7 @@ private:
 #endif
 };
 
-#if defined(SOCK_CLOEXEC) && !defined(__APPLE__)
+#ifndef _WIN32
 /// Hands the result of `socket` or `accept4` to Asio. A negative one is the error in `errno`.
 template <class Socket, class Protocol>
 boost::system::error_code adopt(Socket& socket, Protocol const& protocol, int descriptor) {

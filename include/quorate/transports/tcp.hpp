@@ -4,6 +4,7 @@
 #define QUORATE_TRANSPORTS_TCP_HPP
 
 #include <quorate/transports/tcp_endpoint.hpp>
+#include <quorate/transports/tcp_listener.hpp>
 #include <quorate/transports/tcp_options.hpp>
 #include <quorate/transports/tcp_stream.hpp>
 
@@ -27,8 +28,12 @@ struct tcp {
     template <class Executor, class Receiver>
     using endpoint = tcp_endpoint<tcp, Executor, Receiver>;
 
-    template <class Executor>
-    using stream = tcp_stream<Executor>;
+    template <class Executor, class Socket = socket_on<Executor>>
+    using stream = tcp_stream<Executor, Socket>;
+
+    template <class State>
+    using listener = tcp_listener<State>;
+    using dial_target = boost::asio::ip::tcp::endpoint;
 
     /// There is nothing to look after.
     template <class State>

@@ -22,6 +22,7 @@
 #include <quorate/transports/tcp_outgoing.hpp>
 #include <quorate/transports/tcp_socket.hpp>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -169,6 +170,7 @@ private:
     static constexpr std::size_t lookups_max = 256;
 
     using timer_type = typename Owner::timer_type;
+    using dial_target = typename Owner::dial_target;
 
     /// A peer that we keep dialling: it has a connection, or its timer runs, or its name is being
     /// looked up and no address is known yet.
@@ -180,7 +182,7 @@ private:
         boost::intrusive_ptr<outgoing> snapshots{};  ///< none as long as there is nothing to carry
         /// A handler with another number is of an earlier wait. 0: the timer does not run.
         std::uint64_t arming = 0;
-        route<boost::asio::ip::tcp::endpoint> way{};
+        route<dial_target> way{};
         member_id reached{};  ///< the store that answered there last
         std::chrono::steady_clock::time_point skips_backoff_from{};
 
@@ -219,6 +221,14 @@ private:
         l.arming = 0;
         auto const places = parse_places(l.address);
         if (places.empty()) return give_up(id, l, "the address must have the form host:port");
+        if constexpr (std::is_same_v<dial_target, host_and_port>) {  // the program resolves names
+            l.way.found(places);
+            attempt(id, l);
+        } else {
+            resolve_and_attempt(id, l, places);
+        }
+    }
+    void resolve_and_attempt(node_id id, link& l, std::vector<host_and_port> const& places) {
         endpoints numeric;
         for (auto const& place : places)
             if (auto const endpoint = numeric_endpoint(place)) numeric.push_back(*endpoint);
@@ -261,8 +271,7 @@ private:
     void attempt(node_id id, link& l) {
         l.connection = new_connection(id, l, l.way.next(), lane::messages);
     }
-    boost::intrusive_ptr<outgoing> new_connection(node_id id, link const& l,
-                                                  boost::asio::ip::tcp::endpoint const& at,
+    boost::intrusive_ptr<outgoing> new_connection(node_id id, link const& l, dial_target const& at,
                                                   lane carries) {
         boost::intrusive_ptr<outgoing> c{
             new outgoing{share(), id, l.address, at, only_asks_, carries}};

@@ -14,7 +14,8 @@
 namespace quorate::inline v1::transports {
 
 /// The endpoint of a transport over TCP. `Transport` says which options it has, what a connection
-/// reads from and writes to (`stream`), and what else must be looked after (`watch`).
+/// reads from and writes to (`stream`), where connections come from (`listener`), what is
+/// dialled (`dial_target`), and what else must be looked after (`watch`).
 template <class Transport, class Executor, class Receiver>
 class tcp_endpoint {
 public:

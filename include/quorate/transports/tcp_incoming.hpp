@@ -78,6 +78,7 @@ private:
     std::string name_of_remote() const {
         boost::system::error_code ec;
         auto const remote = stream_.socket().remote_endpoint(ec);
+        if (ec == boost::asio::error::address_family_not_supported) return "a local socket";
         return ec ? "a disconnected peer" : to_text(remote);
     }
 

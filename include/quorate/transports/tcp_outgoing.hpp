@@ -49,13 +49,13 @@ inline bool is_refused_by_host(socket_error const& ec) {
 template <class Owner>
 class tcp_outgoing : public boost::intrusive_ref_counter<tcp_outgoing<Owner>> {
 public:
-    using tcp_protocol = boost::asio::ip::tcp;
+    using dial_target = typename Owner::dial_target;
 
     /// `endpoint` is the one to dial of those that `address` stands for.
     tcp_outgoing(boost::intrusive_ptr<Owner> owner, node_id expected, std::string address,
-                 tcp_protocol::endpoint const& endpoint, bool only_asks, lane carries)
+                 dial_target const& endpoint, bool only_asks, lane carries)
         : owner_{std::move(owner)},
-          stream_{typename Owner::socket_type{owner_->executor()}, owner_->options()},
+          stream_{owner_->new_socket(), owner_->options()},
           timer_{owner_->executor()},
           outbox_{bounds_of(owner_->options(), carries)},
           expected_{expected},
@@ -84,7 +84,8 @@ public:
         outbox_.start_batch();
         // Mostly the system takes all at once, and no handler need run, or thread wake, to say so.
         // Of a long queue each batch has its handler, so that other work comes in between.
-        if constexpr (std::is_same_v<decltype(stream_), tcp_stream<typename Owner::executor_type>>)
+        using plain_stream = tcp_stream<typename Owner::executor_type, typename Owner::socket_type>;
+        if constexpr (std::is_same_v<decltype(stream_), plain_stream>)
             if (carries() == lane::messages && !outbox_.has_waiting())
                 outbox_.consume(stream_.write_now(gather()));
         if (outbox_.is_writing()) write();
@@ -111,7 +112,7 @@ public:
     }
 
     node_id expected() const { return expected_; }
-    tcp_protocol::endpoint const& endpoint() const { return endpoint_; }
+    dial_target const& endpoint() const { return endpoint_; }
     /// It ends when the peer has said who it is.
     bool only_asks() const { return only_asks_; }
     lane carries() const { return state_.carries(); }
@@ -239,7 +240,7 @@ private:
     cluster_id told_;             ///< what our hello said about our cluster
     outbox outbox_;
     node_id expected_;
-    tcp_protocol::endpoint endpoint_;
+    dial_target endpoint_;
     bool only_asks_;
     connection state_;
     std::vector<boost::asio::const_buffer> gathered_;

@@ -34,6 +34,9 @@
 /// What both directions of a TCP connection do with a socket.
 namespace quorate::inline v1::transports {
 
+template <class Executor>
+using socket_on = boost::asio::basic_stream_socket<boost::asio::ip::tcp, Executor>;
+
 /// The address of a numeric host or of "localhost"; nothing for a name that must be looked up.
 inline std::optional<boost::asio::ip::tcp::endpoint> numeric_endpoint(host_and_port const& a) {
     boost::system::error_code ec;
@@ -43,10 +46,12 @@ inline std::optional<boost::asio::ip::tcp::endpoint> numeric_endpoint(host_and_p
     return boost::asio::ip::tcp::endpoint{host, a.port};
 }
 
+inline std::string to_text(host_and_port const& a) {
+    bool const is_v6 = a.host.find(':') != std::string::npos;
+    return codecs::concat({is_v6 ? "[" : "", a.host, is_v6 ? "]:" : ":", a.port});
+}
 inline std::string to_text(boost::asio::ip::tcp::endpoint const& e) {
-    auto const host = e.address().to_string();
-    return codecs::concat(
-        {e.address().is_v6() ? codecs::concat({"[", host, "]"}) : host, ":", e.port()});
+    return to_text(host_and_port{e.address().to_string(), e.port()});
 }
 
 /// From which machine somebody comes. One may have all IPv6 addresses of its network, which is half

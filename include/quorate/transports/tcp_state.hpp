@@ -4,11 +4,7 @@
 #define QUORATE_TRANSPORTS_TCP_STATE_HPP
 
 #include <algorithm>
-#include <boost/asio/basic_socket_acceptor.hpp>
-#include <boost/asio/basic_stream_socket.hpp>
 #include <boost/asio/basic_waitable_timer.hpp>
-#include <boost/asio/error.hpp>
-#include <boost/asio/ip/tcp.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <boost/system/error_code.hpp>
@@ -19,7 +15,6 @@
 #include <quorate/failure.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/transports/accepted_list.hpp>
-#include <quorate/transports/close_on_exec.hpp>
 #include <quorate/transports/lane.hpp>
 #include <quorate/transports/peer_session.hpp>
 #include <quorate/transports/tcp_dialler.hpp>
@@ -45,7 +40,8 @@ public:
     using executor_type = Executor;
     using options_type = typename Transport::options;
     using stream_type = typename Transport::template stream<Executor>;
-    using socket_type = boost::asio::basic_stream_socket<boost::asio::ip::tcp, Executor>;
+    using socket_type = typename stream_type::socket_type;
+    using dial_target = typename Transport::dial_target;
     using timer_type = boost::asio::basic_waitable_timer<
         std::chrono::steady_clock, boost::asio::wait_traits<std::chrono::steady_clock>, Executor>;
     using incoming = tcp_incoming<tcp_state>;
@@ -78,9 +74,11 @@ public:
     Executor const& executor() const { return executor_; }
     options_type const& options() const { return options_; }
     local_identity const& self() const { return self_; }
+    socket_type new_socket() const { return listener_.new_socket(); }
 
     // What connections tell. Each may end in a call to the receiver that closes everything, so a
     // connection must not count on being open afterwards.
+    void on_accepted(socket_type socket);
     void incoming_met(incoming& c);
     void incoming_ended(incoming& c);
     void outgoing_established(outgoing& c);
@@ -104,11 +102,6 @@ public:
     }
 
 private:
-    using acceptor_type = boost::asio::basic_socket_acceptor<boost::asio::ip::tcp, Executor>;
-
-    failure open_acceptor(boost::asio::ip::tcp::endpoint const& at);
-    void accept();
-    void on_accepted(boost::system::error_code const& ec, socket_type socket);
     void make_room();
     void lose(node_id id, bool dialled) {
         if (receiver_) receiver_->on_lost(id, dialled);
@@ -119,9 +112,7 @@ private:
     Receiver* receiver_;  ///< null once closed
     local_identity self_;
     std::string local_address_;
-    std::optional<acceptor_type> acceptor_;
-    socket_closer closer_;
-    std::optional<timer_type> accept_pause_;
+    typename Transport::template listener<tcp_state> listener_{*this};
     accepted_list<incoming> incoming_;
     dialler dialler_{*this};
     dialler questions_{*this, true};
@@ -132,28 +123,13 @@ private:
 template <class Transport, class Executor, class Receiver>
 failure tcp_state<Transport, Executor, Receiver>::listen(local_identity const& self) {
     if (auto bad = validate(options_)) return bad;
-    auto const parsed = parse_address(options_.listen);
-    auto const at = parsed ? numeric_endpoint(*parsed) : std::nullopt;
-    if (!at)
-        return {errc::address_invalid,
-                codecs::concat(
-                    {"cannot listen on '", options_.listen,
-                     "': options.transport.listen must have the form IP:PORT or localhost:PORT"})};
-    if (at->address().is_unspecified() && options_.advertise.empty())
-        return {errc::option_invalid,
-                codecs::concat(
-                    {"advertise: must be set to the address that peers connect to, because '",
-                     options_.listen, "' listens on every interface"})};
     if (!options_.advertise.empty() && !parse_address(options_.advertise))
         return {errc::address_invalid, codecs::concat({"advertise: '", options_.advertise,
                                                        "' must have the form host:port"})};
-    if (auto bad = open_acceptor(*at)) return bad;
-    boost::system::error_code ignored;
-    local_address_ = options_.advertise.empty() ? to_text(acceptor_->local_endpoint(ignored))
-                                                : options_.advertise;
+    local_address_ = options_.advertise;
+    if (auto bad = listener_.open(local_address_)) return bad;
     self_ = self;
     if (self_.address.empty() || !options_.advertise.empty()) self_.address = local_address_;
-    accept();
     dialler_.begin();
     questions_.begin();
     watch_.begin();
@@ -161,69 +137,10 @@ failure tcp_state<Transport, Executor, Receiver>::listen(local_identity const& s
 }
 
 template <class Transport, class Executor, class Receiver>
-failure tcp_state<Transport, Executor, Receiver>::open_acceptor(
-    boost::asio::ip::tcp::endpoint const& at) {
-    acceptor_.emplace(executor_);
-    auto ec = open_socket(*acceptor_, at.protocol());
-    // Without this, a node that was killed could not come back at once: its old connections linger
-    // on the port, and the system would refuse it.
-    if (!ec && lingering_holds_port)
-        acceptor_->set_option(boost::asio::socket_base::reuse_address{true}, ec);
-    if (!ec) acceptor_->bind(at, ec);
-    if (!ec) acceptor_->listen(boost::asio::socket_base::max_listen_connections, ec);
-    if (!ec) return {};
-    acceptor_.reset();
-    if (ec == boost::asio::error::address_in_use)
-        return {
-            errc::address_in_use,
-            codecs::concat({"cannot listen on ", to_text(at),
-                            ": another process uses this port; stop it, or choose another port"})};
-    return {
-        errc::address_invalid,
-        codecs::concat({"cannot listen on ", to_text(at), ": ", ec.message(),
-                        "; choose an address of this host, and a port that this user may open"})};
-}
-
-template <class Transport, class Executor, class Receiver>
-void tcp_state<Transport, Executor, Receiver>::accept() {
-#ifdef _WIN32  // a completion port cannot wait for an acceptor to become readable
-    acceptor_->async_accept([self = boost::intrusive_ptr<tcp_state>{this}](
-                                boost::system::error_code const& ec, socket_type socket) {
-        if (!ec) set_close_on_exec(socket);
-        self->on_accepted(ec, std::move(socket));
-    });
-#else
-    auto const on_readable = [](tcp_state& self, socket_error const& failed) {
-        if (!self.receiver_) return;
-        socket_type socket{self.executor_};
-        auto const ec = failed ? failed : accept_waiting(*self.acceptor_, socket);
-        if (ec == boost::asio::error::would_block) return self.accept();
-        self.on_accepted(ec, std::move(socket));
-    };
-    acceptor_->async_wait(boost::asio::socket_base::wait_read,
-                          on_time{boost::intrusive_ptr<tcp_state>{this}, on_readable});
-#endif
-}
-
-template <class Transport, class Executor, class Receiver>
-void tcp_state<Transport, Executor, Receiver>::on_accepted(boost::system::error_code const& ec,
-                                                           socket_type socket) {
-    if (!receiver_) return;
-    if (ec) {
-        // Mostly this means that there is no file descriptor left. To accept again at once would
-        // fail again, and spin until one is free.
-        accept_pause_.emplace(executor_);
-        accept_pause_->expires_after(std::chrono::milliseconds{100});
-        accept_pause_->async_wait(on_time{boost::intrusive_ptr<tcp_state>{this},
-                                          [](tcp_state& self, socket_error const&) {
-                                              if (self.receiver_) self.accept();
-                                          }});
-        return;
-    }
+void tcp_state<Transport, Executor, Receiver>::on_accepted(socket_type socket) {
     make_room();
     if (!receiver_) return;
     incoming_.add(new incoming{this, std::move(socket)})->start();
-    accept();
 }
 
 template <class Transport, class Executor, class Receiver>
@@ -253,9 +170,7 @@ template <class Transport, class Executor, class Receiver>
 void tcp_state<Transport, Executor, Receiver>::close() {
     if (!receiver_) return;
     receiver_ = nullptr;
-    if (acceptor_) closer_.close(*acceptor_);
-    acceptor_.reset();
-    accept_pause_.reset();
+    listener_.close();
     incoming_.close();
     dialler_.close();
     questions_.close();

@@ -3,13 +3,12 @@
 #ifndef QUORATE_TRANSPORTS_TCP_STREAM_HPP
 #define QUORATE_TRANSPORTS_TCP_STREAM_HPP
 
-#include <boost/asio/basic_stream_socket.hpp>
-#include <boost/asio/ip/tcp.hpp>
 #include <cstddef>
 #include <quorate/failure.hpp>
 #include <quorate/transports/close_on_exec.hpp>
 #include <quorate/transports/handshake.hpp>
 #include <quorate/transports/tcp_options.hpp>
+#include <quorate/transports/tcp_socket.hpp>
 #include <utility>
 
 namespace quorate::inline v1::transports {
@@ -17,19 +16,18 @@ namespace quorate::inline v1::transports {
 /// What a connection reads from and writes to: here a socket as it is. Whoever is at its other end
 /// is believed to be whom it says. A stream that knows better, such as tls_stream, has the same
 /// functions.
-template <class Executor>
-class tcp_stream : public boost::asio::basic_stream_socket<boost::asio::ip::tcp, Executor> {
+template <class Executor, class Socket = socket_on<Executor>>
+class tcp_stream : public Socket {
 public:
-    using socket_type = boost::asio::basic_stream_socket<boost::asio::ip::tcp, Executor>;
-    using endpoint_type = boost::asio::ip::tcp::endpoint;
+    using socket_type = Socket;
 
     tcp_stream(socket_type socket, tcp_options const&) : socket_type{std::move(socket)} {}
 
     socket_type& socket() { return *this; }
     socket_type const& socket() const { return *this; }
     /// Dials the node at that endpoint.
-    template <class Handler>
-    void async_reach(endpoint_type const& at, peer_claim const&, Handler handler) {
+    template <class Target, class Handler>
+    void async_reach(Target const& at, peer_claim const&, Handler handler) {
         async_dial(socket(), at, std::move(handler));
     }
     /// Writes what the system takes without waiting, and gives how much that is. An error gives 0:

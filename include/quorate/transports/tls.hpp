@@ -4,6 +4,7 @@
 #define QUORATE_TRANSPORTS_TLS_HPP
 
 #include <quorate/transports/tcp_endpoint.hpp>
+#include <quorate/transports/tcp_listener.hpp>
 #include <quorate/transports/tls_options.hpp>
 #include <quorate/transports/tls_stream.hpp>
 #include <quorate/transports/tls_watch.hpp>
@@ -21,8 +22,12 @@ struct tls {
     template <class Executor, class Receiver>
     using endpoint = tcp_endpoint<tls, Executor, Receiver>;
 
-    template <class Executor>
-    using stream = tls_stream<Executor>;
+    template <class Executor, class Socket = socket_on<Executor>>
+    using stream = tls_stream<Executor, Socket>;
+
+    template <class State>
+    using listener = tcp_listener<State>;
+    using dial_target = boost::asio::ip::tcp::endpoint;
 
     template <class State>
     using watch = tls_watch<State>;

@@ -4,10 +4,8 @@
 #define QUORATE_TRANSPORTS_TLS_STREAM_HPP
 
 #include <algorithm>
-#include <boost/asio/basic_stream_socket.hpp>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/error.hpp>
-#include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/system/error_code.hpp>
@@ -18,6 +16,7 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/transports/close_on_exec.hpp>
 #include <quorate/transports/handshake.hpp>
+#include <quorate/transports/tcp_socket.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 #include <quorate/transports/tls_options.hpp>
 #include <quorate/transports/tls_session.hpp>
@@ -33,12 +32,11 @@ namespace quorate::inline v1::transports {
 /// What a connection reads from and writes to: a socket with TLS, or without it if the mode and the
 /// other side will have it so. It has the functions of tcp_stream. One read and one write may be
 /// under way at a time, and the stream must live as long as their handlers.
-template <class Executor>
+template <class Executor, class Socket = socket_on<Executor>>
 class tls_stream {
 public:
     using executor_type = Executor;
-    using socket_type = boost::asio::basic_stream_socket<boost::asio::ip::tcp, Executor>;
-    using endpoint_type = boost::asio::ip::tcp::endpoint;
+    using socket_type = Socket;
     using error_code = boost::system::error_code;
 
     tls_stream(socket_type socket, tls_options const& o)
@@ -69,8 +67,8 @@ public:
 
     /// Dials that node, and shows it no more than a certificate before it has shown its own. If the
     /// other side has no TLS, and need not, the connection is made anew without it.
-    template <class Handler>
-    void async_reach(endpoint_type const& at, peer_claim const& who, Handler handler) {
+    template <class Target, class Handler>
+    void async_reach(Target const& at, peer_claim const& who, Handler handler) {
         async_dial(socket_, at,
                    [this, at, who, handler = std::move(handler)](error_code const& ec) mutable {
                        if (ec || is_plain_) return handler(ec);

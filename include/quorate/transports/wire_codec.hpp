@@ -1,0 +1,50 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_TRANSPORTS_WIRE_CODEC_HPP
+#define QUORATE_TRANSPORTS_WIRE_CODEC_HPP
+
+#include <algorithm>
+#include <cassert>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <quorate/transport.hpp>
+#include <quorate/transports/frame.hpp>
+#include <quorate/transports/handshake.hpp>
+#include <quorate/transports/handshake_format.hpp>
+#include <utility>
+#include <vector>
+
+/// What a custom transport needs to exchange hellos and parcels in quorate's versioned wire format
+/// (doc/own_policies.md). All functions are pure.
+namespace quorate::inline v1::transports {
+
+/// Copies a parcel of less than 4 GiB, including its group, into one checksummed frame. `version`
+/// is the `common_version` with the receiver; whatever that version lacks is left out.
+inline std::vector<std::byte> encode_parcel(parcel const& p, std::uint16_t version) {
+    assert(protocol_version_least <= version && version <= protocol_version);
+    assert(beside_size(p) <= UINT32_MAX - frame_head_max);
+    if (!p.body.empty() && !takes_body(p.message, version))
+        return encode_parcel({p.message, p.entries, {}, p.group}, version);
+    frame_head head;
+    encode_head(head, p.group, p, version);
+    std::vector<std::byte> out(head.size + beside_size(p));
+    auto end = std::ranges::copy(head.view(), out.begin()).out;
+    for (auto const& run : p.entries) end = std::ranges::copy(run.bytes.view(), end).out;
+    std::ranges::copy(p.body.view(), end);
+    return out;
+}
+
+/// The inverse of `encode_parcel`, for any version. Returns nothing unless the bytes are exactly
+/// one intact parcel. The result owns a copy; a wrong length in the bytes takes no memory.
+inline std::optional<parcel> decode_parcel(bytes_view bytes) {
+    if (bytes.size() < frame_header_size) return std::nullopt;
+    frame_reader frames{{any_group, bytes.size(), bytes.size()}};
+    frames.copy_from(bytes);
+    auto only = frames.next();
+    return only && frames.is_empty() ? to_parcel(std::move(*only)) : std::nullopt;
+}
+
+}  // namespace quorate::inline v1::transports
+
+#endif
