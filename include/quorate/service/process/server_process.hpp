@@ -38,8 +38,9 @@ inline std::string start_error(process_options const& o, boost::system::error_co
     }
     // A start command that keeps --bootstrap would begin a second cluster when the disk is lost
     // (Z79).
+    bool const joins_importer = o.import_from && o.import_from != o.id;
     if (o.mode == start_mode::bootstrap && !o.may_have_data &&
-        report.kind != start_kind::bootstrapped)
+        report.kind != (joins_importer ? start_kind::joined : start_kind::bootstrapped))
         return "--bootstrap: " + o.directory +
                " has data already; start this node without --bootstrap, and with --peer " + o.peer +
                " (" + report.text + ")";
