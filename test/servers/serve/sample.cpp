@@ -79,14 +79,16 @@ int main(int argc, char** argv) {
     using namespace serve_sample;
     std::uint32_t seats = 100;
     std::uint32_t weight = 1;
+    std::uint32_t sold = 0;
     auto const make = [&](quorate::service::process_options const&) {
-        return tickets{seats, weight};
+        return tickets{seats, weight, sold};
     };
     return quorate::serve<tickets, quorate::with_tls>(
         argc, argv, make,
         {.name = "tickets",
          .summary = "sells each seat once",
          .flags = {{"--seats", "N", "how many there are", quorate::service::number_into(seats)},
+                   {"--sold", "N", "before the start", quorate::service::number_into(sold)},
                    {"--weight", "N", "of each leader", quorate::service::number_into(weight)}},
          .configure = [](auto&,
                          quorate::server_options& port) { port.limits.body_bytes_max = 999; },
