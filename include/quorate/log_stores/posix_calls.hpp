@@ -40,6 +40,13 @@ inline ::off_t seek_data(int descriptor, ::off_t offset) {
 }
 #endif
 
+/// Only a hint. It does not wait for the writes, so their errors are left for the next sync.
+inline void start_writeback([[maybe_unused]] int descriptor) {
+#ifdef SYNC_FILE_RANGE_WRITE
+    ::sync_file_range(descriptor, 0, 0, SYNC_FILE_RANGE_WRITE);
+#endif
+}
+
 }  // namespace quorate::inline v1::log_stores::posix
 
 #endif

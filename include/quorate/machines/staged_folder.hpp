@@ -93,6 +93,7 @@ private:
     static constexpr std::uint32_t signature = 0x31'44'46'51;  // "QFD1"
     static constexpr std::size_t name_bytes_max = 255;
     static constexpr unsigned depth_max = 32;
+    static constexpr std::uint64_t writeback_bytes = 1U << 20U;
 
     static void refuse(std::string const& path, char const* why) {
         throw_if({errc::machine_failed, codecs::concat({"save_files: ", path, why})});
@@ -160,9 +161,17 @@ private:
             auto const count = std::clamp<std::uint64_t>(in.rest().size(), 1, size - at);
             bytes_view const part = in.bytes(static_cast<std::size_t>(count));
             if (in.ok()) throw_if(files{}.write(to, at, {&part, 1}));
+            if (at / writeback_bytes != (at + count) / writeback_bytes) start_writeback(to);
             at += count;
         }
         if (in.ok()) throw_if(files{}.sync(to));
+    }
+    /// Lets the disk work while more bytes are unpacked. Otherwise the sync would write the whole
+    /// file at once, and the log on the same disk would wait for it.
+    static void start_writeback([[maybe_unused]] files::file const& file) {
+#ifndef _WIN32
+        log_stores::posix::start_writeback(file.descriptor());
+#endif
     }
 
     std::string path_;
