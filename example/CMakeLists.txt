@@ -66,6 +66,8 @@ if(QUORATE_ROCKSDB)
     quorate_program(large_store_client large_store/client.cpp LINK quorate::client)
 endif()
 
+add_subdirectory(notes EXCLUDE_FROM_ALL)
+
 if(TARGET quorate_crypt)
     add_library(kv_engine STATIC kv/engine.cpp)
     quorate_compile(kv_engine LINK quorate::service ${tls})

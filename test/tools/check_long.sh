@@ -159,6 +159,10 @@ run_autopilot() { # 15: automatic repairs of wiped disks and dead servers under 
     built demo demo_servers quorate_witness &&
         check test/servers/autopilot/run --long $demo/{stock,kv,quorate_witness,quoratectl}
 }
+run_notes() { # 5: a program with its own data and store is imported, killed, wiped and restored
+    check packages_install notes && built demo notes quoratectl &&
+        check test/servers/notes/run $demo/{notes_after,quoratectl}
+}
 run_policies() { # 2: the service of doc/serve.md that has its own quorum policy
     built demo quoratectl && built clang serve_weighted &&
         check test/servers/serve/run --weighted $clang/serve_weighted $demo/quoratectl
@@ -319,10 +323,11 @@ run_arm64() { # 40: builds programs for Linux on arm64, and runs them under qemu
 
 # === bench: speed
 
-run_bench() { # 30: the benchmarks build, and watches and deadlines meet their targets
+run_bench() { # 40: the benchmarks build, and watches, imports and deadlines meet their targets
     install_optional peers
     built gcc bench
     built demo stock bench_keyed_stock && check test/bench/watches.py $demo
+    check packages_install notes && built demo notes && check test/bench/importing.py $demo
     local etcd=$PWD/build/bench/etcd
     etcd_install "$etcd" || { skip etcd "micromamba cannot install it" && etcd=; }
     built demo bench_deadlines locks &&

@@ -24,7 +24,7 @@ compiles() {
 
 start_scripts() {
     local script
-    for script in test/bench/{groups,deadlines,watches}.py test/servers/autopilot/run \
+    for script in test/bench/{groups,deadlines,importing,watches}.py test/servers/autopilot/run \
         "$groups"/{levels,large_state,disk_space,repair,large_store,database_faults}.py; do
         python3 -B "$script" --help >/dev/null || return
     done

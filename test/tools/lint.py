@@ -47,7 +47,8 @@ WITH_SOURCES = files_matching("test/library/node/")
 # What must not compile, what old releases wrote, and what is for another system or needs a library
 # that may be missing, is no matter of clang-tidy.
 EXEMPT = files_matching("test/compile/must_not_compile/", "test/released/", "test/platforms/",
-                        "test/bench/cowsql.cpp", "example/grpc_cluster/", "**/windows_*")
+                        "test/bench/cowsql.cpp", "example/grpc_cluster/", "example/notes/",
+                        "**/windows_*")
 ENGINE = "include/quorate/driver/engine.hpp"
 ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
 # clang-tidy skips system headers. A header of the library is one, unless a unit has included it by

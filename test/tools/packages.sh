@@ -20,6 +20,7 @@ packages_of() { # packages_of GROUP...
     python) echo python3 python3-pip python3-redis python3-yaml ;;
     clients) echo libhiredis-dev nodejs node-redis ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
+    notes) echo librocksdb-dev libuv1-dev libprotobuf-dev protobuf-compiler ;;
     sqlite) echo libsqlite3-dev ;;
     stores) echo librocksdb-dev ;;
     grpc) echo libgrpc++-dev libprotobuf-dev protobuf-compiler-grpc ;;

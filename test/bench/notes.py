@@ -1,0 +1,1 @@
+../servers/notes/notes.py
