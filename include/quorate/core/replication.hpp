@@ -76,7 +76,7 @@ template <class Rules>
 void send_offer(state<Rules>& s, leader& l, std::size_t at, effects& out) {
     auto& p = l.peers[at];
     if (s.now < p.left_until) return;
-    if (!s.snapshot.at.index && Rules::rests) return;  // a host may save one only now
+    if (!s.snapshot.at.index) return;  // a database may save one only now
     p.paused = true;
     out.messages.push_back(
         request(s, s.voters.members()[at],
