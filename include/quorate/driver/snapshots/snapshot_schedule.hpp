@@ -53,10 +53,11 @@ public:
     }
 
     /// This one cannot be read any more. It counts as never taken
-    /// (rule: damaged-snapshot-is-replaced). If it was the newest, another
-    /// one is due: a member may wait for it. False if it did not count before.
+    /// (rule: damaged-snapshot-is-replaced). If it was the newest, another one is due: a member may
+    /// wait for it, without which the log that was found is never committed. False if it did not
+    /// count before.
     bool lose(snapshot_id const& unreadable) {
-        asked_ = asked_ || newest_.at.index <= unreadable.at.index;
+        if (newest_.at.index <= unreadable.at.index) asked_ = is_owed_ = true;
         if (keeps_only_newest()) older_ = {};
         if (unreadable == newest_) newest_ = std::exchange(older_, {});
         else if (unreadable == older_) older_ = {};
@@ -73,7 +74,8 @@ public:
     std::uint64_t spacing() const { return std::bit_floor(std::max<std::uint64_t>(interval(), 1)); }
     /// A caller wants one, as of now.
     void ask() { asked_ = true; }
-    /// Space is short, so one is due, even before the log that was found is applied.
+    /// Space is short or no snapshot is left, so one is due, even before the log that was found is
+    /// applied.
     void hurry() { is_owed_ = true; }
     /// The same while `is_needed`. Otherwise not even one that has failed is repeated.
     void set_needed(bool is_needed) { is_owed_ = is_needed; }
@@ -163,7 +165,7 @@ private:
     log_index replays_to_;       ///< none: what was found is applied
     bool is_long_ = false;       ///< what was found, and no snapshot was begun since
     bool asked_ = false;
-    bool is_owed_ = false;  ///< the last one has failed, or space is short
+    bool is_owed_ = false;  ///< the last one has failed or is lost, or space is short
     instant not_before_ = instant::min();
     duration pause_{};
 };

@@ -104,8 +104,8 @@ public:
         schedule_.begin(newest, older);
         schedule_.found_log(log.bytes, log.last);
         // Who needs what was cut off gets a snapshot, so there must be one.
-        bool const lacks_one = (log.base.index && !newest.at.index) || shelf_.has_found_damage();
-        if (lacks_one && !database_) schedule_.ask();
+        if (!database_ && log.base.index && !newest.at.index) schedule_.hurry();
+        if (!database_ && shelf_.has_found_damage()) schedule_.ask();
         return {newest, shelf_.held()};
     }
 

@@ -51,6 +51,14 @@ BOOST_AUTO_TEST_CASE(a_large_state_is_saved_less_often) {
     BOOST_TEST(!s.is_due(0, {}));
 }
 
+BOOST_AUTO_TEST_CASE(a_lost_snapshot_is_replaced_before_the_found_log_is_applied) {
+    snapshot_schedule s{100};
+    s.begin(of(5), of(1));
+    s.found_log(0, {7});
+    BOOST_TEST(s.lose(of(5)));
+    BOOST_TEST(s.is_due(0, {}));
+}
+
 BOOST_AUTO_TEST_CASE(who_asks_waits_until_what_a_start_found_is_applied) {
     snapshot_schedule s{100};
     s.found_log(0, {7});
