@@ -17,6 +17,7 @@ if(WIN32)  # these use calls of POSIX
         unit/backups/stream*.cpp unit/transports/tls_*.cpp unit/observers/metrics*.cpp
         unit/example_quoratectl/*.cpp
         unit/testing/state_machine_suite*.cpp unit/testing/codec_suite*.cpp
+        unit/testing/machine_forms.cpp
         library/crash/allocations.cpp library/node/allocations.cpp)
     list(APPEND elsewhere unit/service/process/service_manager.cpp
         unit/service/process/log_line.cpp)

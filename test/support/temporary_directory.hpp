@@ -10,11 +10,17 @@
 
 namespace wal_test {
 
+/// A parent for directories in which syncs cost nothing, if the system has one.
+inline std::filesystem::path memory_directory() {
+    return std::filesystem::exists("/dev/shm") ? "/dev/shm"
+                                               : std::filesystem::temp_directory_path();
+}
+
 /// A new directory on a real disk, gone with this object.
 class temporary_directory {
 public:
-    temporary_directory() {
-        auto const parent = std::filesystem::temp_directory_path();
+    temporary_directory() : temporary_directory{std::filesystem::temp_directory_path()} {}
+    explicit temporary_directory(std::filesystem::path const& parent) {
         std::random_device random;
         do path_ = (parent / ("quorate-" + std::to_string(random()))).string();
         while (!std::filesystem::create_directory(path_));

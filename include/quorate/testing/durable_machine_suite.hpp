@@ -14,6 +14,7 @@
 #include <quorate/machines/adapted.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/finding_list.hpp>
+#include <quorate/testing/saved_state.hpp>
 #include <quorate/testing/time_stamps.hpp>
 #include <quorate/timing/access.hpp>
 #include <quorate/types.hpp>
@@ -31,10 +32,13 @@
 ///
 /// `place.open()` gives a machine as a program that starts has it; there is one at a time.
 /// `place.image()` copies the files as they are now, while a machine is at work on them, and gives
-/// a machine over the copy: that is what a kill at this moment leaves.
-/// The optional `place.synced_image()` does the same with only what a power failure leaves, and
-/// lets the suite check `sync_commits`. No image is taken during a call, so the suite cannot see a
-/// `commit` that uses two transactions.
+/// a machine over the copy: that is what a kill at this moment leaves. The optional
+/// `place.synced_image()` does the same with only what a power failure leaves, and lets the suite
+/// check `sync_commits`. No image is taken during a `commit`, so the suite cannot see one that uses
+/// two transactions.
+///
+/// An `in_place_machine` also gets images from within `load`, whenever that reads on; but none from
+/// within `load_files`. An image of a `file_saving_machine` includes its staging directory.
 ///
 /// A machine with quorate::with_time also gets stamps, some of which fire its deadlines. Its time
 /// and its next deadline must then be those of the last commit, too.
@@ -51,14 +55,17 @@ public:
 
     void run(std::vector<command> const& commands) {
         for (auto const& c : commands) commands_.push_back(encode_value(c));
-        auto const outcome = first_start();
-        second_start(outcome);
+        second_start(first_start());
         expect_committed(machine(place_.open()), "open: must restore the last committed state");
     }
 
 private:
     using time = timing::access<machine>;
     using result = typename machine::result;
+    using state = saved_state<machine>;
+    using outcome =
+        std::pair<bytes, state>;  ///< the results of all commands, and the state after them
+    static constexpr bool is_in_place = in_place_machine<machine>;
     static constexpr bool counts_payload =
         requires(machine& m) { m.commit(machine_position{}, m.payload_bytes()); };
     static constexpr bool has_records =
@@ -67,35 +74,50 @@ private:
     static constexpr std::uint64_t large = std::uint64_t{1} << 40U;
 
     /// Ends with uncommitted commands, as after a failure, and returns their outcome.
-    bytes first_start() {
+    outcome first_start() {
         machine m(place_.open());
-        machine const origin(m.fresh());  // a node makes all further machines from this one
+        [[maybe_unused]] auto const origin = origin_of(m);
         expect(m.position() == machine_position{},
                "position: a new machine must return machine_position{}");
         commit(m);  // the first entries of a log are no commands
         expect_image("commit: must store the position even if no command was applied");
         initial_ = state_;
         while_frozen(m, [&] { apply_all(m, false); });
-        abandon_load(m, origin);
-        discard_committed_load(m, origin);
+        if constexpr (is_in_place) {
+            static_cast<void>(m.sync_commits());
+            expect_synced_image();
+        } else {
+            abandon_load(m, origin);
+            discard_committed_load(m, origin);
+        }
         return outcome_of_commands(m);
     }
-    void second_start(bytes const& outcome) {
+    void second_start(outcome const& before) {
         machine m(place_.open());
-        machine const origin(m.fresh());
+        [[maybe_unused]] auto const origin = origin_of(m);
         expect_committed(
             m, "open: a clean shutdown must keep the last commit, and drop later commands");
         auto const snapshot = state_;
-        expect(outcome_of_commands(m) == outcome,
+        expect(outcome_of_commands(m) == before,
                "open: a reopened machine must behave like the one that committed its state");
         commit(m);
         expect_image("commit: must also store the state after a restart");
         index_ = 0;  // a node rebuilds a state that is ahead of its log
-        while_frozen(m, [&] { replace(m, machine(origin.fresh())); });
-        expect(state_ == initial_, "fresh: must have the state before the first command");
-        replace(m, load(origin, snapshot));
-        expect(state_ == snapshot, "load: must restore the state that was saved");
+        if constexpr (is_in_place) {
+            load_in_place(m, initial_);
+            load_in_place(m, snapshot);
+        } else {
+            while_frozen(m, [&] { replace(m, machine(origin.fresh())); });
+            expect(state_ == initial_, "fresh: must have the state before the first command");
+            replace(m, load(origin, snapshot));
+            expect(state_ == snapshot, "load: must restore the state that was saved");
+        }
         apply_all(m, true);
+    }
+    /// A node makes all further machines from this one.
+    static auto origin_of([[maybe_unused]] machine const& m) {
+        if constexpr (is_in_place) return nullptr;
+        else return machine(m.fresh());
     }
 
     /// Three commands a turn. After each of them a kill may come.
@@ -137,8 +159,9 @@ private:
         }
         static_cast<void>(machines::apply(m, std::move(c), next_place()));
     }
-    /// Applies all commands, and returns their results and the state.
-    bytes outcome_of_commands(machine& m) {
+    /// Applies all commands, and returns their outcome. A store may save only what it has
+    /// committed.
+    outcome outcome_of_commands(machine& m) {
         auto const first = applied_;
         writer out;
         for (std::size_t i = 0; i < commands_.size(); ++i)
@@ -146,8 +169,7 @@ private:
             else
                 encode_value(out, static_cast<result>(machines::apply(m, decode(i), next_place())));
         applied_ = first;
-        out.bytes(save(m));
-        return {out.view().begin(), out.view().end()};
+        return {bytes{out.view().begin(), out.view().end()}, is_in_place ? state{} : save(m)};
     }
     void apply_stamp(machine& m, bool fires) {
         static_cast<void>(machines::apply(m, testing::sample_stamp(m, fires), next_place()));
@@ -157,20 +179,67 @@ private:
     template <class Action>
     void while_frozen([[maybe_unused]] machine const& m, Action action) {
         if constexpr (freezable_machine<machine>) {
-            auto const state = state_;
             auto const frozen = m.freeze();
+            auto const before = state::is_canonical ? state_.bytes : testing::saved_bytes(frozen);
             action();
-            expect(save(frozen) == state,
-                   "freeze: the frozen value must keep its state while the machine commits or is "
-                   "replaced");
+            expect(testing::saved_bytes(frozen) == before,
+                   machines::saves_files<typename state::own>
+                       ? "save_files: the files must not change while the machine commits"
+                       : "freeze: the frozen value must keep its state while the machine commits "
+                         "or is "
+                         "replaced");
         } else action();
     }
 
-    machine load(machine const& origin, bytes const& snapshot) {
+    /// Hands out a snapshot in pieces, and simulates a crash before each.
+    struct crashing_source {
+        durable_machine_probe& probe;
+        state const& snapshot;
+        bytes_view rest = snapshot.bytes;
+
+        static bytes_view next(void* self) {
+            auto& s = *static_cast<crashing_source*>(self);
+            s.probe.crash_in_load(s.snapshot);
+            auto const size =
+                std::min<std::size_t>(s.rest.size(), 1 + s.snapshot.bytes.size() / 32);
+            return std::exchange(s.rest, s.rest.subspan(size)).first(size);
+        }
+    };
+    /// (rule: loads-in-place-restart)
+    void load_in_place(machine& m, state const& snapshot) {
+        static_cast<void>(m.sync_commits());
+        crashing_source source{*this, snapshot};
+        reader in{{&source, &crashing_source::next, snapshot.bytes.size()}};
+        m.load(in);
+        expect(in.done(), "load: must read all that save wrote");
+        crash_in_load(snapshot);
+        commit(m);
+        expect(state_ == snapshot, "load: must replace all data in the store");
+        expect_image("commit: a loaded state must survive a crash, even at a lower index");
+        static_cast<void>(m.sync_commits());
+        expect_synced_image();
+    }
+    void crash_in_load(state const& snapshot) {
+        auto const restart = [&](machine left) {
+            if (auto const found = left.position(); found.at.index)
+                return expect(found == committed_ && save(left) == state_,
+                              "load: a crash must leave no position, or the whole old state; "
+                              "commit must store an empty position, and load must not bring one");
+            reader in{snapshot.bytes};
+            left.load(in);
+            left.commit(committed_);
+            expect(in.done() && save(left) == snapshot,
+                   "load: must also replace what an interrupted load has left");
+        };
+        restart(machine(place_.image()));
+        if constexpr (requires { place_.synced_image(); }) restart(machine(place_.synced_image()));
+    }
+
+    machine load(machine const& origin, state const& snapshot) {
         machine loaded(origin.fresh());
         expect(loaded.position() == machine_position{},
                "fresh: position() of the new machine must return machine_position{}");
-        reader in{snapshot};
+        reader in{snapshot.bytes};
         loaded.load(in);
         expect(in.done(), "load: must read all that save wrote");
         return loaded;
@@ -216,10 +285,13 @@ private:
             expect_image(
                 "sync_commits: this machine's state must count again, even if a loaded one was "
                 "committed later");
-            if constexpr (requires { place_.synced_image(); })
-                expect_committed(machine(place_.synced_image()),
-                                 "sync_commits: the last commit must survive a power failure");
+            expect_synced_image();
         }
+    }
+    void expect_synced_image() {
+        if constexpr (requires { place_.synced_image(); })
+            expect_committed(machine(place_.synced_image()),
+                             "sync_commits: the last commit must survive a power failure");
     }
 
     machine_position next_position() {
@@ -235,12 +307,13 @@ private:
     void commit(machine& m) {
         committed_ = next_position();
         record_ = put_record(m);
-        state_ = save(m);
+        if (!is_in_place) state_ = save(m);
         if constexpr (time::is_timed) time_ = time::status(m);
         if constexpr (requires { m.commit(committed_, large); })
             m.commit(committed_, ++payload_bytes_);
         else m.commit(committed_);
-        expect(save(m) == state_, "commit: must not change the state");
+        if (is_in_place) state_ = save(m);
+        else expect(save(m) == state_, "commit: must not change the state");
     }
     void expect_image(char const* what) { expect_committed(machine(place_.image()), what); }
     void expect_committed(machine const& left, char const* what) {
@@ -261,12 +334,7 @@ private:
                    "open: must restore the deadlines, so that next_deadline() is as at the commit");
         }
     }
-    template <class Saved>
-    static bytes save(Saved const& m) {
-        writer out;
-        m.save(out);
-        return {out.view().begin(), out.view().end()};
-    }
+    static state save(machine const& m) { return state::of(m); }
 
     Place& place_;
     std::vector<bytes> commands_;
@@ -275,8 +343,8 @@ private:
     std::uint64_t records_written_ = 0;
     std::uint64_t payload_bytes_ = large;
     machine_position committed_;
-    bytes initial_;
-    bytes state_;
+    state initial_;
+    state state_;
     bytes record_;
     timing::machine_time time_;  ///< at the last commit
 };

@@ -16,8 +16,10 @@
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/finding_list.hpp>
 #include <quorate/testing/piece_source.hpp>
+#include <quorate/testing/saved_state.hpp>
 #include <quorate/testing/time_stamps.hpp>
 #include <quorate/timing/access.hpp>
+#include <quorate/turn_done.hpp>
 #include <span>
 #include <string>
 #include <type_traits>
@@ -36,7 +38,11 @@
 ///
 /// The callable gives a fresh machine each time. Give commands that use everything the machine can
 /// do, some of them twice. A machine gets each command as another node would, decoded from its
-/// bytes. Results and states are compared by their bytes.
+/// bytes. Results and states are compared by their bytes, or states by `state_digest`. With neither
+/// (`compares_states = false`, or files), a wrong state shows only in later results.
+///
+/// Only one `in_place_machine` exists at a time, so the callable may empty and reuse one store.
+/// The suite blocks until a `deferring_machine` calls or destroys its `turn_done`.
 ///
 /// A machine with quorate::with_time gets the commands twice, with stamps between them. In the
 /// first round only milliseconds pass, and in the second one its deadlines fire. The commands may
@@ -67,10 +73,13 @@ public:
 
     /// The run that all others are held against: one machine, never saved, then once.
     void straight() {
-        auto m = make_();
-        for (std::size_t i = 0; i < commands_.size(); ++i) results_.push_back(apply(m, i));
-        auto const end = save(m);
-        expect(save(m) == end, "save: must write the same bytes each time");
+        state end;
+        {
+            auto m = make_();
+            for (std::size_t i = 0; i < commands_.size(); ++i) results_.push_back(apply(m, i));
+            end = save(m);
+            expect(save(m) == end, "save: must write the same bytes each time");
+        }
         auto other = make_();
         saved_.push_back(save(other));
         for (std::size_t i = 0; i < commands_.size(); ++i) {
@@ -80,7 +89,23 @@ public:
             saved_.push_back(save(other));
         }
         expect(saved_.back() == end,
-               "save: must not change the state, and equal states must give equal bytes");
+               state::is_canonical
+                   ? "save: must not change the state, and equal states must give equal bytes"
+                   : "state_digest: equal states must give equal digests");
+        if constexpr (machines::has_state_digest<own>)
+            expect(std::ranges::any_of(saved_, [&](state const& s) { return s != end; }),
+                   "state_digest: must change with the state");
+    }
+    /// A joiner with data is refused, and one without is overwritten.
+    void existing_data() {
+        auto m = make_();
+        auto const& inner = machines::unwrapped(m);
+        expect(!has_data(inner),
+               "has_data: must be false for an empty store, which each new machine needs; without "
+               "has_data, it must save only zeros");
+        for (std::size_t i = 0; i < commands_.size() && !has_data(inner); ++i)
+            static_cast<void>(apply(m, i));
+        expect(has_data(inner), "has_data: must be true once a command has stored something");
     }
     /// Several machines at different places of the log at once, some of them destroyed early: they
     /// must not share state.
@@ -111,11 +136,15 @@ public:
         auto const wanted = std::clamp<std::size_t>(scope_.prefixes_max, 1, count);
         for (std::size_t k = 0; k < wanted; ++k) {
             auto const at = wanted == 1 ? count - 1 : k * (count - 1) / (wanted - 1);
-            auto m = make_();
-            load_and_go_on(m, at, "load: a new machine must save the same bytes that it loaded");
+            {
+                auto m = make_();
+                load_and_go_on(m, at,
+                               "load: a new machine must save the same bytes that it loaded");
+            }
             auto used = make_();
             for (std::size_t i = 0; i < commands_.size(); ++i) static_cast<void>(apply(used, i));
             load_and_go_on(used, at, "load: must replace the whole previous state");
+            if constexpr (is_in_place) expect_frozen_state(used, commands_.size());
         }
     }
     /// A node loads a snapshot beside the running machine, and then swaps the two.
@@ -126,7 +155,7 @@ public:
         for (auto const at : {std::size_t{0}, commands_.size() / 2}) {
             {
                 auto loaded = renew(origin);
-                static_cast<void>(load(loaded, saved_[at]));
+                static_cast<void>(load(loaded, saved_[at].bytes));
                 expect(save(live) == saved_.back(),
                        "fresh: loading into a fresh machine must not change the running one");
                 std::swap(live, loaded);
@@ -152,8 +181,8 @@ public:
     /// A large state is saved and loaded in pieces, of which there is one at a time. Here they are
     /// so small that values lie across them, and each is overwritten when the next one comes.
     void pieces() {
-        auto m = make_();
-        for (std::size_t i = 0; i < commands_.size(); ++i) static_cast<void>(apply(m, i));
+        auto m = std::optional<machine>{make_()};
+        for (std::size_t i = 0; i < commands_.size(); ++i) static_cast<void>(apply(*m, i));
         bytes joined;
         writer out{{&joined,
                     [](void* all, bytes_view piece) {
@@ -161,14 +190,16 @@ public:
                         to.insert(to.end(), piece.begin(), piece.end());
                     }},
                    piece_bytes};
-        m.save(out);
+        m->save(out);
         out.flush();
-        expect(joined == saved_.back(),
+        m.reset();
+        expect(!state::is_canonical || joined == saved_.back().bytes,
                "save: must only append to the writer, and not depend on what it already holds");
         piece_source source{joined, piece_bytes};
         auto in = source.open();
         auto other = make_();
         other.load(in);
+        end_turn(other);
         expect(in.done() && save(other) == saved_.back(),
                "load: must not keep views into the reader, because a snapshot arrives in pieces");
     }
@@ -179,30 +210,41 @@ public:
             auto m = std::optional<machine>{make_()};
             auto const half = commands_.size() / 2;
             for (std::size_t i = 0; i < half; ++i) static_cast<void>(apply(*m, i));
-            auto const still = freeze(*m, half);
+            auto still = std::make_optional(freeze(*m, half));
+            auto const before =
+                state::is_canonical ? saved_[half].bytes : testing::saved_bytes(*still);
             static_cast<void>(apply(*m, half));
             busy_taker taker{*this, &*m, half + 1, {}};
             writer out{{&taker, &busy_taker::take}, piece_bytes};
-            still.save(out);
+            still->save(out);
             out.flush();
-            bool const same = taker.joined == saved_[half];
-            expect(same,
-                   "freeze: the frozen value must save the state at the time of freeze, whatever "
-                   "is applied later");
+            bool const same = taker.joined == before;
+            expect(same, machines::saves_files<own>
+                             ? "save_files: the files must not change afterwards; copy those that "
+                               "the store modifies"
+                             : "freeze: the frozen value must save the state at the time of "
+                               "freeze, whatever "
+                               "is applied later");
             if (!same) return;  // what it shares with the machine must not be touched any more
+            if (is_in_place) still.reset();  // a node ends its saves before it loads or stops
             m.reset();
-            expect(save(still) == saved_[half], "freeze: its value must outlive the machine");
+            expect(!still || testing::saved_bytes(*still) == before,
+                   "freeze: its value must outlive the machine");
+            if constexpr (!state::is_canonical)
+                expect(load(m.emplace(make_()), before) && save(*m) == saved_[half],
+                       "freeze: what the frozen value saves must load as the state of that time");
         }
     }
     /// Commands that are applied by one call must do what they do one by one.
     void together() {
-        if constexpr (batching_machine<machine>)
+        if constexpr (batching_machine<machine> || defers)
             for (std::size_t const size : {std::size_t{1}, std::size_t{3}, commands_.size()}) {
                 auto m = make_();
                 for (std::size_t at = 0; at < commands_.size(); at += size) {
                     auto const end = std::min(at + size, commands_.size());
                     if constexpr (time::is_timed) apply_between_stamps(m, at, end);
                     else apply_batch(m, at, end);
+                    end_turn(m);
                 }
                 expect(save(m) == saved_.back(),
                        "apply of several commands: must leave the same state as single calls");
@@ -210,7 +252,7 @@ public:
     }
     /// A damaged snapshot must not end the process.
     void garbage() {
-        auto const& whole = saved_.back();
+        auto const& whole = saved_.back().bytes;
         auto const step = 1 + whole.size() / 256;
         for (std::size_t size = 0; size < whole.size(); size += step)
             hurt({whole.begin(), whole.begin() + static_cast<std::ptrdiff_t>(size)});
@@ -225,6 +267,10 @@ public:
 private:
     using time = timing::access<machine>;
     using declared = machines::declared_machine<machine>;
+    using state = saved_state<machine>;
+    using own = typename state::own;
+    static constexpr bool is_in_place = in_place_machine<machine>;
+    static constexpr bool defers = machines::applies_in_two_steps<machine>;
     static constexpr std::size_t piece_bytes = 7;
     /// Applies a command each time when it gets a piece.
     struct busy_taker {
@@ -282,7 +328,7 @@ private:
     }
 
     void load_and_go_on(machine& m, std::size_t at, char const* what) {
-        if (!load(m, saved_[at]))
+        if (!load(m, saved_[at].bytes))
             return expect(false, "load: must read all that save wrote, and no more");
         expect(save(m) == saved_[at], what);
         if constexpr (time::is_timed) expect_time(m, at);
@@ -300,15 +346,25 @@ private:
             return initial.fresh();
         else return make_();
     }
+    static bool has_data(own const& m) {
+        if constexpr (requires { m.has_data(); }) return m.has_data();
+        else
+            return std::ranges::any_of(testing::saved_bytes(m),
+                                       [](std::byte b) { return b != std::byte{0}; });
+    }
+    /// A store may save only what it has committed.
+    static void end_turn([[maybe_unused]] machine& m) {
+        if constexpr (is_in_place && durable_machine<machine>) m.commit({{1, 1}, {{1}, {1}}});
+    }
     /// A node freezes a state only between two turns.
     static auto freeze(machine& m, [[maybe_unused]] std::size_t applied) {
         if constexpr (durable_machine<machine>) m.commit({{1, 1}, {{1}, {applied + 1}}});
         return m.freeze();
     }
     void expect_frozen_state([[maybe_unused]] machine& m, [[maybe_unused]] std::size_t applied) {
-        if constexpr (freezable_machine<machine>) {
-            auto const state = save(m);
-            expect(save(freeze(m, applied)) == state,
+        if constexpr (freezable_machine<machine> && state::is_canonical) {
+            auto const expected = testing::saved_bytes(m);
+            expect(testing::saved_bytes(freeze(m, applied)) == expected,
                    "freeze: each frozen value must save the same bytes as the machine");
         }
     }
@@ -319,35 +375,41 @@ private:
         if (version == machines::version_of<machine>()) return load(m, from);
         reader in{from};
         if constexpr (requires { m.load(in, version); }) m.load(in, version);
+        end_turn(m);
         return in.done();
+    }
+    static constexpr bool takes_version() {
+        if constexpr (machines::saves_files<declared>)
+            return machines::folder_state<declared>::takes_version;
+        else return requires(declared& d, reader& in) { d.load(in, std::uint32_t{}); };
     }
     void reload_at(std::uint32_t level) {
         auto const version = machines::version_at<declared>(level);
         constexpr auto newest = machines::version_of<declared>();
-        expect(version == newest ||
-                   (version < newest && requires(declared& d, reader& in) { d.load(in, version); }),
+        expect(version == newest || (version < newest && takes_version()),
                "snapshot_version_at: must not exceed snapshot_version, and an older version needs "
                "load(reader&, std::uint32_t)");
-        auto m = make_();
-        use_level(m, level);
+        auto m = std::optional<machine>{make_()};
+        use_level(*m, level);
         for (std::size_t i = 0; i < commands_.size(); ++i)
             if (auto const c = decode_value<command>(commands_[i]); c && c->index() < level)
-                static_cast<void>(apply(m, i));
-        auto const state = save(m);
-        expect_frozen_state(m, commands_.size());
+                static_cast<void>(apply(*m, i));
+        auto const saved = save(*m);
+        expect_frozen_state(*m, commands_.size());
+        m.reset();
         auto loaded = make_();
-        if (!load_version(loaded, state, machines::version_at<machine>(level)))
+        if (!load_version(loaded, saved.bytes, machines::version_at<machine>(level)))
             return expect(false,
                           "snapshot_version_at: load must read what save writes at each level, "
                           "given the version of that level");
         use_level(loaded, level);
-        expect(save(loaded) == state,
+        expect(save(loaded) == saved,
                "use_level: after load, it must leave the state that was saved at this level");
     }
     void hurt(bytes const& bad) {
         auto m = make_();
         static_cast<void>(load(m, bad));
-        if (load(m, saved_.back()))
+        if (load(m, saved_.back().bytes))
             expect(save(m) == saved_.back(),
                    "load: an intact snapshot must load correctly after a damaged one");
     }
@@ -362,14 +424,36 @@ private:
                    bytes{};
         if constexpr (std::is_void_v<typename machine::result>) {
             machines::apply(m, std::move(*c), place_of(i));
+            end_turn(m);
             return {};
         } else {
             typename machine::result const r = machines::apply(m, std::move(*c), place_of(i));
+            end_turn(m);
             return encode_value(r);
         }
-    } catch (std::exception const&) {
-        expect(false, "apply: must not throw, because that would stop every node");
+    } catch (std::exception const& e) {
+        if (defers) report_failed_turn(e.what());
+        else expect(false, "apply: must not throw, because that would stop every node");
         return {};
+    }
+    void report_failed_turn(std::string const& why) {
+        expect(false, "apply: must call done() without a failure, but: " + why);
+    }
+    void apply_deferred(machine& m, std::span<command> rest, std::size_t at) {
+        while (!rest.empty()) {
+            auto const size = std::min(rest.size(), machine::batch_max);
+            auto const signal = machines::apply_signal::make();
+            m.begin_apply(rest.first(size), place_of(at + size - 1), signal);
+            if (auto const& bad = signal->wait()) return report_failed_turn(bad.text);
+            for (std::size_t i = 0; i < size; ++i) expect_batched(m.take_result(i), at++);
+            rest = rest.subspan(size);
+        }
+    }
+    template <class Result>
+    void expect_batched([[maybe_unused]] Result const& given, [[maybe_unused]] std::size_t i) {
+        if constexpr (!std::is_void_v<typename machine::result>)
+            expect(encode_value(given) == results_[i],
+                   "apply of several commands: must return the same results as single calls");
     }
     void apply_batch(machine& m, std::size_t begin, std::size_t end) try {
         using result = typename machine::result;
@@ -377,30 +461,27 @@ private:
         for (auto i = begin; i < end; ++i)
             if (auto c = decode_value<command>(commands_[i])) batch.push_back(std::move(*c));
         std::span const commands{batch.data(), batch.size()};
-        if constexpr (std::is_void_v<result>) {
+        if constexpr (defers) {
+            apply_deferred(m, commands, begin);
+        } else if constexpr (std::is_void_v<result>) {
             m.apply(commands);
         } else {
             boost::container::vector<result> given(batch.size());
             m.apply(commands, std::span{given.data(), given.size()});
-            for (std::size_t i = 0; i < given.size(); ++i)
-                expect(encode_value(given[i]) == results_[begin + i],
-                       "apply of several commands: must return the same results as single calls");
+            for (std::size_t i = 0; i < given.size(); ++i) expect_batched(given[i], begin + i);
         }
     } catch (std::exception const&) {
         expect(false, "apply of several commands: must not throw, or every node stops");
     }
-    template <class Saved>
-    bytes save(Saved const& m) {
-        writer out;
-        m.save(out);
-        return {out.view().begin(), out.view().end()};
-    }
+    static state save(machine const& m) { return state::of(m); }
     bool load(machine& m, bytes const& from) try {
         reader in{from};
         m.load(in);
+        if (in.done()) end_turn(m);
         return in.done();
     } catch (std::exception const&) {
-        expect(false, "load: damaged bytes must make the reader fail, not throw an exception");
+        expect(is_in_place,
+               "load: damaged bytes must make the reader fail, not throw an exception");
         return false;
     }
     std::uint64_t draw() { return codecs::splitmix64(random_); }
@@ -410,7 +491,7 @@ private:
     std::uint64_t random_;
     std::vector<bytes> commands_;
     std::vector<bytes> results_;  // of each command
-    std::vector<bytes> saved_;    // before the first command and behind each
+    std::vector<state> saved_;    // before the first command and behind each
     /// Of a timed machine, at the same places as `saved_`.
     std::conditional_t<time::is_timed, std::vector<timing::machine_time>, bool> times_{};
 };
@@ -424,17 +505,24 @@ std::vector<std::string> state_machine_suite(Make make, std::vector<Command> con
     if (commands.empty()) return {"commands: pass at least one sample command"};
     auto make_plain = [&] { return machines::plain_form<machine>(make()); };
     state_machine_probe<decltype(make_plain)> probe{make_plain, commands, scope};
-    probe.straight();
-    probe.beside();
-    probe.snapshots();
-    if (probe.findings.empty()) {  // otherwise these would blame the wrong function
-        probe.replacement();
-        probe.older_levels();
+    try {
+        probe.straight();
+        if constexpr (in_place_machine<machine>) probe.existing_data();
+        else probe.beside();
+        probe.snapshots();
+        if (probe.findings.empty()) {  // otherwise these would blame the wrong function
+            if constexpr (!in_place_machine<machine>) probe.replacement();
+            probe.older_levels();
+        }
+        probe.pieces();
+        probe.frozen();
+        probe.together();
+        using own = machines::unwrapped_type<decltype(make_plain())>;
+        if constexpr (!machines::saves_files<own>) probe.garbage();  // folders are verified
+    } catch (std::exception const& e) {
+        probe.expect(false,
+                     std::string{"the state machine must not throw, but threw: "} + e.what());
     }
-    probe.pieces();
-    probe.frozen();
-    probe.together();
-    probe.garbage();
     return probe.findings;
 }
 
