@@ -82,11 +82,12 @@ fleets() { $demo/simulate --fleet --first "$1" --seeds $((long_seeds / 8)); }
 catalogs() { # crashes the catalog's leader at every step
     QUORATE_LONG=1 QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$long_seeds $demo/simulation -t sim_catalog
 }
-run_simulation() { # 90: twenty times as many seeds, all different from those of CI
+run_simulation() { # 110: twenty times as many seeds, all different from those of CI
     built gcc-release simulate && check test/tools/traces.sh build/gcc-release/bin/simulate
     built demo simulation cores simulate || return
     check side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
     check side_by_side catalogs 1000001 -- catalogs 2000001
+    check env QUORATE_LONG=1 $demo/simulation -t 'sim_existing_stores/*every_step'
     check env QUORATE_LONG=1 $demo/cores
     check $demo/simulate --sessions --witnesses --first 2001 --seeds $((long_seeds / 20))
     check $demo/simulate --fleet --witnesses --first 1001 --seeds $((long_seeds / 80))

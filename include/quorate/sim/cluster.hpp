@@ -79,7 +79,8 @@ struct assembly {
     /// that fails.
     failure restore_from(sim::disk& d, process& p, recovered_log& log) const {
         driver::snapshot_shelf<policies_type> shelf{snapshots_on(d, p)};
-        auto machine = driver::hosted_machine::host(ledger<typename Subject::machine>{});
+        p.disk = &d;
+        auto machine = driver::hosted_machine::host(ledger<typename Subject::machine>{oracle, p});
         if (is_witness(log.identity.store)) machine.make_witness();
         work_progress unseen;
         return shelf.restore(log, machine, unseen);
@@ -111,6 +112,9 @@ struct assembly {
         o.snapshot_receivers_max = 1;  // so that others wait for their turn
         o.forward_timeout = options.forward_timeout;
         o.drain_before_transfer = options.drain_before_transfer;
+        o.import_from = options.import_from;
+        o.replace_data = options.replace_data;
+        o.snapshots_on_demand = options.snapshots_on_demand;
         o.proposals_max = options.proposals_max;
         o.proposal_bytes_max = options.proposal_bytes_max;
         o.entry_bytes_max = std::min(o.entry_bytes_max, o.proposal_bytes_max);
@@ -191,8 +195,9 @@ public:
     /// Starts a process as its operator would: node 1 bootstraps, and the others join. A node that
     /// has data goes on with it. A node on a new disk joins, too.
     void start(std::size_t n) {
-        start(n, n == 1 && !hosts_[n].wiped ? driver::start_call::bootstrap
-                                            : driver::start_call::join);
+        auto const founder = options_.import_from ? options_.import_from.value : 1;
+        start(n, n == founder && !hosts_[n].wiped ? driver::start_call::bootstrap
+                                                  : driver::start_call::join);
     }
     void start(std::size_t n, driver::start_call how);
     /// Starts a process in which `begin(node, on_start)` starts the node. It may return a
@@ -292,6 +297,8 @@ public:
     /// no snapshot.
     bool rot_snapshot(std::size_t n, std::uint64_t amount, bool may_lose) {
         crash_now(n, crash::process);
+        // A durable machine starts without reading its snapshot, and would not notice the loss.
+        may_lose = may_lose && !durable_machine<ledger<machine>>;
         bool const hit = hosts_[n].rot_snapshot(oracle_.at(n), amount, may_lose);
         if (hosts_[n].damaged) oracle_.lost.damage(n);
         inspect(n);
@@ -356,7 +363,7 @@ public:
     void save_state(std::size_t n, Handler&& handler) {
         auto const saved = [](ledger<machine> const& l) {
             writer out;
-            l.save(out);
+            l.save_comparable(out);
             return shared_bytes::copy_of(out.view());
         };
         hosts_[n].node->async_read(saved, std::forward<Handler>(handler));
@@ -463,8 +470,9 @@ void basic_cluster<Subject>::start_with(std::size_t n, Begin begin) {
     h.process = &world_.spawn(static_cast<std::uint32_t>(n));
     h.told_before = h.disk.told;
     sim::executor const cpu{world_, *h.process, executor::kind::cpu, h.cpu_latency};
-    h.node = std::make_unique<node_type>(cpu, parts().node_of(node_id{n}, h),
-                                         ledger<machine>{oracle_, *h.process});
+    auto settings = parts().node_of(node_id{n}, h);  // gives the process its disk
+    h.node = std::make_unique<node_type>(cpu, std::move(settings),
+                                         ledger<machine>{oracle_, *h.process, &world_});
     auto const on_start = [this, &h, n](error_code ec, start_report const& report) {
         auto const wrong = h.on_start(ec, report, oracle_.at(n).durable());
         if (!wrong.empty()) oracle_.fail_at(n, wrong);

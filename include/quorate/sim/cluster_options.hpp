@@ -44,6 +44,10 @@ struct cluster_options {
     /// The nodes that start as witnesses; node n has slot n - 1. Node 1 bootstraps, so it must be a
     /// server, and the servers among the first members must commit and elect alone.
     slot_set witnesses{};
+    /// As in node_options, for a `stored_machine`. The importer bootstraps in place of node 1.
+    node_id import_from{};
+    bool replace_data = false;
+    bool snapshots_on_demand = false;
 };
 
 inline clock_errors clock_errors_of(cluster_options const& o) {

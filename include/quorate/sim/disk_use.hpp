@@ -81,10 +81,13 @@ public:
                    number(whole_.back().at.index);
         auto const grown =
             shadow_.staged().bytes_between(now.snapshots.newest, now.applied, now.witness);
+        // A former member may keep a snapshot that it was receiving.
+        bool const is_on_demand = o.snapshots_on_demand && !now.witness;
+        if (is_on_demand && now.leader && !whole_.empty()) return "a snapshot beside its database";
         // After one that could not be made comes a pause.
         auto const pauses = now.snapshots.failure.text.starts_with("no snapshot was made");
         auto const most = std::max(o.snapshot_log_bytes, now.snapshots.bytes);
-        if (!pauses && most + 5 * (most / 4) <= grown)
+        if (!is_on_demand && !pauses && most + 5 * (most / 4) <= grown)
             return std::to_string(grown) + " bytes of the log after its newest snapshot";
         auto const unused = std::ranges::count_if(
             segments_ | std::views::drop(1),

@@ -182,7 +182,7 @@ public:
     shared_bytes final_state() {
         follow();
         writer out;
-        model_.save(out);
+        model_.save_comparable(out);
         return shared_bytes::copy_of(out.view());
     }
     /// Whether a ledger saves these bytes after as many committed commands as they count. Time
@@ -193,7 +193,7 @@ public:
         ledger<Machine> replayed;
         for (std::size_t i = 0; i < count; ++i) apply_committed(replayed, i);
         writer out;
-        replayed.save(out);
+        replayed.save_comparable(out);
         return std::ranges::equal(out.view(), saved);
     }
     /// The time and the next deadline of a timed machine, after all that is committed.

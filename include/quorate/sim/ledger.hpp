@@ -3,8 +3,11 @@
 #ifndef QUORATE_SIM_LEDGER_HPP
 #define QUORATE_SIM_LEDGER_HPP
 
+#include <chrono>
+#include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <quorate/cluster_time.hpp>
 #include <quorate/codec.hpp>
@@ -18,9 +21,13 @@
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/time_stamps.hpp>
 #include <quorate/timing/access.hpp>
+#include <quorate/turn_done.hpp>
+#include <quorate/types.hpp>
+#include <span>
 #include <type_traits>
 #include <utility>
 #include <variant>
+#include <vector>
 
 namespace quorate::inline v1::sim {
 
@@ -43,14 +50,32 @@ inline std::uint64_t command_number(bytes_view payload) {
     return in.u64();
 }
 
+/// A machine that keeps its data on `process::disk`, where it outlives the process. Only such a
+/// machine runs as a `durable_machine`. A default-constructed one uses no disk, and has the data
+/// with which the cluster begins. Once the process is dead, the machine must not change the disk.
+template <class M>
+concept stored_machine = requires(M const& m, process& owner) {
+    { M::open_simulated(owner) } -> std::same_as<M>;
+    { m.has_data() } -> std::same_as<bool>;
+};
+
 /// A state machine under observation. Each command has a number, and each result also says behind
 /// which commands it was applied. So every answer to a client names a place in the one history that
 /// all nodes must share.
 template <class Machine>
 class ledger {
     using plain = machines::plain_form<Machine>;
+    using own = machines::unwrapped_type<plain>;
+    static constexpr bool is_durable = stored_machine<Machine> && durable_machine<plain>;
+    static constexpr bool defers = machines::applies_in_two_steps<plain>;
 
 public:
+    static constexpr bool loads_in_place = in_place_machine<plain>;
+    static constexpr bool compares_states = machines::saves_canonically<own>;
+    static constexpr std::size_t batch_max = [] {
+        if constexpr (defers) return plain::batch_max;
+        else return std::size_t{1};
+    }();
     static constexpr bool says_nothing = std::is_void_v<typename plain::result>;
 
     struct command {
@@ -63,17 +88,52 @@ public:
     };
 
     ledger() = default;
-    ledger(witness& oracle, process& owner) : oracle_{&oracle}, owner_{&owner} {}
+    /// `delays`: the world that delays the end of a deferred `apply`.
+    ledger(witness& oracle, process& owner, world* delays = nullptr)
+        : machine_(open(owner)), oracle_{&oracle}, owner_{&owner}, world_{delays} {}
 
     result apply(command&& c, entry_place const& at = {}) {
-        place_ = place_.after(c.number);
-        if (oracle_ && !owner_->dead) oracle_->on_apply(owner_->node, place_.count, c.number);
+        count(c.number);
         if constexpr (says_nothing)
             return machines::apply(machine_, std::move(c.order), at), result{place_, true};
         else return {place_, machines::apply(machine_, std::move(c.order), at)};
     }
+    /// The state changes now, but the place only with the results. So the oracles notice a node
+    /// that reads or saves the machine in between.
+    void begin_apply(std::span<command> commands, entry_place const& last,
+                     machines::apply_signal::pointer const& signal)
+        requires defers
+    {
+        auto const orders = std::make_unique<typename Machine::command[]>(commands.size());
+        batch_.clear();
+        for (auto& c : commands) {
+            orders[batch_.size()] = std::move(c.order);
+            batch_.push_back(c.number);
+        }
+        auto const applied = machines::apply_signal::make();
+        machine_.begin_apply({orders.get(), commands.size()}, last, applied);
+        auto finish = [done = turn_done{new machines::shared_completion{signal, applied}},
+                       outcome = applied->wait()] { done(outcome); };
+        if (!world_ || world_->dice().chance(1, 4)) return finish();
+        std::chrono::milliseconds const most{world_->dice().chance(1, 32) ? 100 : 2};
+        world_->after(world_->dice().between(duration{}, most), owner_, std::move(finish));
+    }
+    result take_result(std::size_t i)
+        requires defers
+    {
+        count(batch_[i]);
+        [[maybe_unused]] auto value = machine_.take_result(i);
+        if constexpr (says_nothing) return {place_, true};
+        else return {place_, std::move(value)};
+    }
     /// A machine under the same observation.
-    ledger fresh() const { return oracle_ ? ledger{*oracle_, *owner_} : ledger{}; }
+    ledger fresh() const
+        requires(!loads_in_place)
+    {
+        if constexpr (stored_machine<Machine>)
+            return {machines::renewal<plain>::of(machine_), *this};
+        else return {plain{}, *this};
+    }
     place at() const { return place_; }
     Machine const& machine() const { return machines::machine_in<Machine>(machine_); }
     plain const& plain_machine() const { return machine_; }
@@ -95,8 +155,63 @@ public:
         place_.chain = in.u64();
         machine_.load(in);
     }
+    /// Writes bytes that are equal for equal states.
+    void save_comparable(writer& out) const {
+        if constexpr (compares_states) save(out);
+        else out.u64(place_.count);
+        if constexpr (machines::has_state_digest<own>) out.u64(state_digest());
+    }
+    std::uint64_t state_digest() const
+        requires machines::has_state_digest<own>
+    {
+        return machines::unwrapped(machine_).state_digest();
+    }
+    bool has_data() const {
+        if constexpr (stored_machine<Machine>) return machine().has_data();
+        else return place_.count != 0;
+    }
+
+    /// The machine does not store its place, so that follows from its position.
+    machine_position position() const
+        requires is_durable
+    {
+        auto const found = machine_.position();
+        auto const& all = oracle_->committed_commands();
+        for (auto i = static_cast<std::size_t>(place_.count);
+             i < all.size() && oracle_->place_of(i).at.index <= found.at.index; ++i)
+            place_ = place_.after(all[i]);
+        return found;
+    }
+    void commit(machine_position const& to, std::uint64_t payload_bytes = 0)
+        requires is_durable
+    {
+        machines::commit(machine_, to, payload_bytes);
+    }
+    std::uint64_t payload_bytes() const
+        requires is_durable && requires(plain const& m) { m.payload_bytes(); }
+    {
+        return machine_.payload_bytes();
+    }
+    std::uint64_t sync_commits() const
+        requires is_durable && syncing_machine<plain>
+    {
+        return machine_.sync_commits();
+    }
 
 private:
+    ledger(plain&& empty, ledger const& origin)
+        : machine_(std::move(empty)),
+          oracle_{origin.oracle_},
+          owner_{origin.owner_},
+          world_{origin.world_} {}
+    static plain open([[maybe_unused]] process& owner) {
+        if constexpr (stored_machine<Machine>) return plain(Machine::open_simulated(owner));
+        else return plain{};
+    }
+    void count(std::uint64_t number) {
+        place_ = place_.after(number);
+        if (oracle_ && !owner_->dead) oracle_->on_apply(owner_->node, place_.count, number);
+    }
     template <class Saved>
     static void save(place const& at, Saved const& machine, writer& out) {
         out.u64(at.count);
@@ -105,9 +220,11 @@ private:
     }
 
     plain machine_{};
-    place place_;
+    mutable place place_;
     witness* oracle_ = nullptr;
     process* owner_ = nullptr;
+    world* world_ = nullptr;
+    std::vector<std::uint64_t> batch_;  ///< the numbers of a deferred `apply`
 };
 
 }  // namespace quorate::inline v1::sim

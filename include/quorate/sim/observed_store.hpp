@@ -87,6 +87,11 @@ public:
         inner_.compact_to(std::move(base));
     }
     void reset_to(log_base base) {
+        if (base.at.index == log_index{1} && !owner_->dead)
+            oracle_->on_first_snapshot(
+                owner_->node,
+                {.term = base.at.term,
+                 .configuration = configuration_number(base.configurations.back().payload.view())});
         stage({.what = shadow::operation::kind::reset,
                .at = base.at.index,
                .entries = oracle_->committed_up_to(base.at.index)});
@@ -205,10 +210,14 @@ private:
             s.command = oracle_->has_ledger ? Entries::number_of(e.payload) : e.header.index.value;
         if (e.header.kind != entry_kind::configuration)
             return oracle_->kept_of(owner_->node, e.header.index, s);
-        s.configuration =
-            oracle_->configurations().number_of(e.payload, &Entries::configuration_of);
-        if (s.configuration == 0) fail("codec: the configuration in its log cannot be decoded");
+        s.configuration = configuration_number(e.payload);
         return s;
+    }
+    std::size_t configuration_number(bytes_view payload) {
+        auto const number =
+            oracle_->configurations().number_of(payload, &Entries::configuration_of);
+        if (number == 0) fail("codec: the configuration in its log cannot be decoded");
+        return number;
     }
     void stage(shadow::operation op) {
         if (!owner_->dead) oracle_->on_stage(owner_->node, std::move(op));

@@ -218,6 +218,7 @@ public:
     log_index committed() const { return {committed_.size()}; }
     /// The entries up to i, for a log that is reset: a snapshot holds committed ones only.
     std::vector<stamp> committed_up_to(log_index i) {
+        if (imported_ && i == log_index{1}) return {*imported_};
         if (committed() < i)
             fail("O4: a snapshot replaces a log up to entry " + laws::text(i) + ", but only " +
                  laws::text(committed()) + " entries are committed");
@@ -328,9 +329,18 @@ public:
         note_vote(node);  // a crash may have left a vote that no sync reported
         notify({event::kind::opened, node});
     }
+    /// The node's log is about to begin after this entry 1. Only a founder, which has voted for
+    /// itself without a log, may do that before a commit (rule: imports-precede-the-log).
+    void on_first_snapshot(std::size_t node, stamp const& first) {
+        auto const& s = shadows_[node].staged();
+        if (!committed() && s.log.empty() && s.ballot == ballot{first.term, identity(node)})
+            imported_ = first;
+    }
     void on_stage(std::size_t node, shadow::operation op) {
         auto& s = shadows_[node];
         if (op.what == shadow::operation::kind::bind) on_bind(op.cluster);
+        if (op.what == shadow::operation::kind::append && imported_ && s.staged().log.empty())
+            fail_at(node, "O4: stores entry 1, and so would lack the imported data");
         if (op.what == shadow::operation::kind::truncate)
             judge(node, "O4",
                   laws::cut_spares_commits(committed_, s.staged().log, s.staged().ballot.term,
@@ -545,6 +555,8 @@ private:
     /// has said so before.
     void commit(std::size_t node, log_index upto, term in) {
         notify({event::kind::committed, node, nullptr, upto});
+        // An import needs only one disk. The laws of commits cover it from entry 2 on.
+        if (imported_ && upto == log_index{1} && !shadows_[node].durable().log.empty()) return;
         auto const& log = shadows_[node].staged().log;
         // The comparison begins at the newest entry that both know: by O2 those before it agree.
         if (auto const why = laws::same_commits(
@@ -646,6 +658,7 @@ private:
     world const* world_ = nullptr;
     time_law time_;
     cluster_id cluster_;
+    std::optional<stamp> imported_;  ///< entry 1, if only a snapshot has it
     std::string violation_;
     witness* fleet_ = nullptr;
     group_id group_;
