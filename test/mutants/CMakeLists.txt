@@ -51,7 +51,8 @@ endfunction()
 # The tests that kill mutants. List a file only if matrix.txt needs a case of it, and prefer a file
 # that instantiates no further engine.
 set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.cpp
-    sim/steady_load.cpp sim/store.cpp sim/uncommitted_admission.cpp sim/catalog.cpp)
+    sim/steady_load.cpp sim/store.cpp sim/uncommitted_admission.cpp sim/catalog.cpp
+    sim/existing_stores.cpp)
 set(nodes library/node/changed_types.cpp library/node/comparing.cpp library/node/instantiation.cpp
     library/node/leader_wait.cpp library/node/levels.cpp library/node/machine_settings.cpp
     library/node/offices.cpp library/node/reading.cpp library/node/releases.cpp
@@ -86,7 +87,8 @@ set(parts library/crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/
     unit/hosting/links.cpp unit/hosting/wake_budget.cpp unit/timing/contact_clock.cpp
     unit/timing/machine_clock.cpp unit/timing/stamp_schedule.cpp unit/timing/time_estimate.cpp
     unit/timing/timekeeper.cpp
-    unit/codecs/field_filter.cpp unit/driver/machine/applier.cpp unit/machines/adapted.cpp)
+    unit/codecs/field_filter.cpp unit/driver/machine/applier.cpp unit/machines/adapted.cpp
+    unit/machines/staged_folder.cpp unit/testing/machine_forms.cpp)
 set(autopilot unit/driver/automatic_start.cpp unit/piloting/decision.cpp unit/piloting/monitor.cpp
     unit/piloting/pilot.cpp unit/piloting/seat_search.cpp unit/quorums/renaming.cpp)
 set(catalog unit/cataloging/backup.cpp unit/cataloging/creation.cpp unit/cataloging/decision.cpp
