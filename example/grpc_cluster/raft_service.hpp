@@ -62,6 +62,7 @@ private:
         rpc::Raft::Stub stub{
             grpc::CreateCustomChannel(address, grpc::InsecureChannelCredentials(), arguments)};
         grpc::ClientContext context;
+        // gRPC bounds the attempt, but hides why it fails. So each failure counts as a dead peer.
         auto const peer = stub.Connect(&context);
         carry(quorate::transports::tunnel{done}, *peer);
         context.TryCancel();

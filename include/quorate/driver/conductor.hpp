@@ -16,7 +16,6 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/context_link.hpp>
-#include <quorate/driver/file_policy_warning.hpp>
 #include <quorate/driver/identity.hpp>
 #include <quorate/driver/initial_state.hpp>
 #include <quorate/driver/initial_survey.hpp>
@@ -148,13 +147,7 @@ public:
         show_program();
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
-        if constexpr (requires {
-                          options_.store.files;
-                          options_.snapshots.files;
-                      })
-            if (auto const* text =
-                    driver::file_policy_warning(options_.store.files, options_.snapshots.files))
-                says_.tell(events::machine_warning{{text}, options_.id});
+        warn(snapshots_.files_warning());
         if (machine_.hosted().loses_settings())
             warn(
                 "the state machine that was passed to this node has no fresh(), so a snapshot is "

@@ -37,6 +37,17 @@ char const* file_policy_warning([[maybe_unused]] Log const& log,
     }
 }
 
+/// The same for the options of a node.
+template <class Options>
+char const* file_policy_warning([[maybe_unused]] Options const& o) {
+    if constexpr (requires {
+                      o.store.files;
+                      o.snapshots.files;
+                  })
+        return driver::file_policy_warning(o.store.files, o.snapshots.files);
+    else return nullptr;
+}
+
 }  // namespace quorate::inline v1::driver
 
 #endif

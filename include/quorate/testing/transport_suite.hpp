@@ -357,11 +357,8 @@ public:
                "on_parcel: must deliver the result of a forwarded write");
         // RPC systems often drop a message above 4 MiB.
         entry_runs const large{make_run(4, 5, 1, std::size_t{5} << 20U)};
-        auto const before = b.record.parcels.size();
-        if (!a.send(b, messages::append{{1}, 2, {{4}, {4}}, 1, {}}, large)) return;
-        a.flush();
-        expect(a.run_until([&] { return before < b.record.parcels.size(); }),
-               "send: an accepted entry of 5 MiB must arrive");
+        expect(a.deliver(b, messages::append{{1}, 2, {{4}, {4}}, 1, {}}, large),
+               "send: an entry of 5 MiB must arrive, so an empty queue must accept it");
     }
 
     void bound() {

@@ -17,6 +17,7 @@
 #include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/file_policy_warning.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/pump.hpp>
@@ -71,6 +72,7 @@ public:
           says_{says},
           options_{options},
           machine_{machine},
+          files_warning_{driver::file_policy_warning(options)},
           shelf_{std::move(options.snapshots)},
           // The entries of a witness are small, and its snapshots are empty.
           schedule_{options.witness ? options.snapshot_log_bytes / 32 + 1
@@ -90,6 +92,7 @@ public:
             return bad || !was_cut_off(log) ? bad : shelf_.remove_imports();
         });
     }
+    char const* files_warning() const { return files_warning_; }
     /// See snapshot_shelf.
     std::optional<log_base> const& anew() const { return shelf_.anew(); }
     /// After `restore`: the last entry that the state of the machine includes.
@@ -769,6 +772,7 @@ private:
     announcer_type& says_;
     node_options<Policies>& options_;
     machine_lane<Policies>& machine_;
+    char const* files_warning_;  ///< reads the options, before `shelf_` takes them
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;
     early_compaction early_;
