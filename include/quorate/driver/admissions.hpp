@@ -62,7 +62,8 @@ public:
     }
     /// What an empty server waits for, to follow "is empty, and". `has_yielded`: it is the server
     /// that bootstraps, but it has met a cluster.
-    [[gnu::cold]] std::string waiting_text(node_id self, bool has_yielded) const {
+    [[gnu::cold]] std::string waiting_text(node_id self, bool has_yielded,
+                                           bool imports = false) const {
         places_text missing;
         for (first_member const& m : listed_) {
             auto const a = answers_.find(m.id);
@@ -77,7 +78,9 @@ public:
             return "so are all listed servers, but it has met a cluster since it started; restore "
                    "a backup, or restart this server to create an empty cluster";
         if (missing.empty())
-            return "so are all listed servers; the first voter will bootstrap, or log why not";
+            return codecs::concat({"so are all listed servers; the ",
+                                   imports ? "importer" : "first voter",
+                                   " will bootstrap, or log why not"});
         return codecs::concat(
             {"has found no cluster; a new one needs all listed servers, but "
              "these do not answer: ",

@@ -615,8 +615,9 @@ private:
     [[gnu::cold]] std::string whom_it_waits_for() const {
         bool const is_automatic = pilot_ && !pilot_->admissions.listed().empty();
         if (is_automatic && life_.at() < stage::running)
-            return codecs::concat(
-                {"is empty, and ", pilot_->admissions.waiting_text(options_.id, has_yielded())});
+            return codecs::concat({options_.import_from ? "is new, and " : "is empty, and ",
+                                   pilot_->admissions.waiting_text(options_.id, has_yielded(),
+                                                                   bool{options_.import_from})});
         if (life_.at() == stage::unnamed)
             return codecs::concat({"is waiting at ", identity_.address(),
                                    " to be added to a cluster: run `quoratectl add ",

@@ -98,8 +98,7 @@ struct initial_state {
     /// Whether a cluster of this level may begin with this state. `is_named`: by `import_from`.
     [[gnu::cold]] failure check_import(machine_traits const& machine, std::uint32_t level,
                                        bool is_named) const {
-        if (!has_data && (is_named || may_be_replaced) &&
-            (machine.is_durable || machine.loads_in_place))
+        if (!has_data && (is_named || may_be_replaced))
             return {errc::option_invalid,
                     "import_from: this node has no data, and could erase that of the others; name "
                     "the node that has the data, or start an empty cluster without import_from and "
