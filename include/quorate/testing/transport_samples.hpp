@@ -20,7 +20,7 @@ inline std::vector<decltype(message::body)> sample_messages() {
     using namespace messages;
     constexpr std::uint64_t n = 0x0123'4567'89AB'CD00;  // fits neither 32 bits nor a double
     log_id const at{{n + 1}, {n + 2}};
-    session_number const session{n + 3};
+    messages::session_number const session{n + 3};
     snapshot_id const snapshot{at, {n + 4, 5, 0xF000'0006}};
     return {
         pre_vote{at, n, true},
