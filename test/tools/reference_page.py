@@ -35,6 +35,8 @@ compiles with every later release, even if it uses a name that is not listed her
 replaced may cause a deprecation warning. If an example uses an internal header, that does not make
 the rest of the header supported.
 
+**The suites may gain checks.** A later release may find a fault in a policy that has passed.
+
 **The large programs keep their flags, exit codes and JSON output.** These programs are `kv`,
 `kv_rocksdb`, `kv_ctl`, `kv_client`, `quoratectl`, `quorate_inspect`, `quorate_witness`,
 `quorum_lab`, `simulate` and `check_history`. A later release may add commands, flags and JSON
