@@ -16,7 +16,7 @@
 #include <support/temporary_directory.hpp>
 #include <vector>
 
-namespace machines_staged_folder_test {
+BOOST_AUTO_TEST_SUITE(machines_staged_folder)
 
 namespace fs = std::filesystem;
 using quorate::machines::staged_folder;
@@ -55,9 +55,7 @@ struct staging {
     fs::path path = fs::path{directory.path()} / "staging";
 };
 
-BOOST_FIXTURE_TEST_SUITE(machines_staged_folder, staging)
-
-BOOST_AUTO_TEST_CASE(a_folder_arrives_unchanged_or_not_at_all) {
+BOOST_FIXTURE_TEST_CASE(a_folder_arrives_unchanged_or_not_at_all, staging) {
     staged_folder const from{path};
     fs::create_directories(from.path() / "a b/empty");
     std::ofstream{from.path() / "a b/.hidden"}.flush();
@@ -77,7 +75,7 @@ BOOST_AUTO_TEST_CASE(a_folder_arrives_unchanged_or_not_at_all) {
 }
 
 // (rule: names-stay-in-their-folder)
-BOOST_AUTO_TEST_CASE(no_name_leaves_the_folder) {
+BOOST_FIXTURE_TEST_CASE(no_name_leaves_the_folder, staging) {
     using names = std::vector<std::string>;
     BOOST_TEST(unpacks(names{"..a", "b"}));
     for (auto const& name :
@@ -93,7 +91,7 @@ BOOST_AUTO_TEST_CASE(no_name_leaves_the_folder) {
 }
 
 #ifndef _WIN32
-BOOST_AUTO_TEST_CASE(a_symbolic_link_is_not_saved) {
+BOOST_FIXTURE_TEST_CASE(a_symbolic_link_is_not_saved, staging) {
     staged_folder const from{path};
     fs::create_directory(from.path());
     fs::create_symlink(directory.path(), from.path() / "link");
@@ -102,7 +100,7 @@ BOOST_AUTO_TEST_CASE(a_symbolic_link_is_not_saved) {
 }
 #endif
 
-BOOST_AUTO_TEST_CASE(what_a_crash_has_left_is_deleted) {
+BOOST_FIXTURE_TEST_CASE(what_a_crash_has_left_is_deleted, staging) {
     auto const left = staged_folder{path}.path();
     fs::create_directories(left / "half");
     staged_folder const next{path};
@@ -110,5 +108,3 @@ BOOST_AUTO_TEST_CASE(what_a_crash_has_left_is_deleted) {
 }
 
 BOOST_AUTO_TEST_SUITE_END()
-
-}  // namespace machines_staged_folder_test
