@@ -96,6 +96,13 @@ public:
         auto const* const p = find(id);
         return p && p->awaits_reply && p->needs_hello();
     }
+    /// A message from a host that `is_greeting` shows that it has accepted a hello, so the reply
+    /// may be lost. The next hello then waits no longer than the first did. True if that is sooner.
+    bool hurry_hello(node_id id, session_context& c) {
+        auto& p = at(id, c);
+        auto const soon = c.links.now() + reply_wait(c.retry_min, c);
+        return soon < std::exchange(p.retry_at, std::min(p.retry_at, soon));
+    }
     /// When to call `refresh` next, in the time of the link table; `duration::max()` for never.
     duration next_retry() const {
         auto at = duration::max();
@@ -282,9 +289,15 @@ private:
         say(p.id, transports::hello{{}, group_.value, p.id, self()}, c);
         p.awaits_reply = true;
         if (p.is_reached) return;
-        auto const longest = 60 * std::min(c.timeout, clocks::timeout_max / 600);
-        p.pause = std::min(std::max(2 * p.pause, c.retry_min), longest);
-        p.retry_at = c.links.now() + std::min(std::max(10 * p.pause, c.timeout), longest);
+        p.pause = std::min(std::max(2 * p.pause, c.retry_min), longest_wait(c));
+        p.retry_at = c.links.now() + reply_wait(p.pause, c);
+    }
+    static duration longest_wait(session_context const& c) {
+        return 60 * std::min(c.timeout, clocks::timeout_max / 600);
+    }
+    static duration reply_wait(duration pause, session_context const& c) {
+        auto const longest = longest_wait(c);
+        return std::min(std::max(10 * std::min(pause, longest), c.timeout), longest);
     }
     template <class What>
     void say(node_id to, What what, session_context& c) const {

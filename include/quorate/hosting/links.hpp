@@ -473,7 +473,10 @@ private:
         if (to && to->version != table_.version()) refresh(*to);
         if (deliver_events()) to = find(group);
         auto const cluster = to ? to->sessions.cluster_of(p.message.from) : cluster_id{};
-        if (!cluster && to && to->sessions.is_greeting(p.message.from.id)) return;
+        if (!cluster && to && to->sessions.is_greeting(p.message.from.id)) {
+            if (to->sessions.hurry_hello(p.message.from.id, context_)) carry_out(*to);
+            return;
+        }
         if (!cluster) return say(p.message.from.id, {group, introduction::ended{}});
         bool const asks_for_chunk = std::holds_alternative<messages::chunk_request>(p.message.body);
         if (asks_for_chunk && !turns_.admit(p, table_.now())) return;

@@ -91,8 +91,9 @@ struct two_sides {
     static void deliver(side& s, letter const& l) {
         if (!s.links.find(s.other)->is_up()) return;
         if (auto const* i = std::get_if<introduction>(&l)) return s.sessions.on(s.other, *i, s.c);
-        if (!s.sessions.cluster_of(std::get<member_id>(l)) && !s.sessions.is_greeting(s.other))
-            s.c.out.introductions.emplace_back(s.other, introduction{{7}, introduction::ended{}});
+        if (s.sessions.cluster_of(std::get<member_id>(l))) return;
+        if (s.sessions.is_greeting(s.other)) s.sessions.hurry_hello(s.other, s.c);
+        else s.c.out.introductions.emplace_back(s.other, introduction{{7}, introduction::ended{}});
     }
     void step(std::size_t index) {
         auto& s = sides.at(index);
@@ -204,6 +205,22 @@ BOOST_AUTO_TEST_CASE(two_sides_agree_and_fall_silent_after_any_faults) {
             BOOST_REQUIRE_MESSAGE(t.sides.at(i).sessions.cluster_of(t.sides.at(1 - i).self.self),
                                   "seed " << seed << " ends without a session");
     }
+}
+
+BOOST_AUTO_TEST_CASE(a_message_ends_the_backoff_after_lost_replies) {
+    side s;
+    s.dial();
+    for (auto const wait : {0s, 1s, 2s}) {
+        s.links.advance(wait);
+        BOOST_TEST(s.step() != "");
+    }
+    BOOST_TEST((s.sessions.next_retry() == s.links.now() + 4s));
+    BOOST_TEST(s.sessions.hurry_hello(s.other, s.c));
+    s.links.advance(900ms);
+    BOOST_TEST(!s.sessions.hurry_hello(s.other, s.c));
+    BOOST_TEST(s.step() == "");
+    s.links.advance(100ms);
+    BOOST_TEST(s.step() != "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
