@@ -135,6 +135,11 @@ struct settled_fleet : checked_fleet {
 
 }  // namespace
 
+// (rule: new-catalogs-survey-first)
+BOOST_AUTO_TEST_CASE(an_empty_host_that_is_cut_off_rebuilds_no_catalog_alone) {
+    BOOST_TEST(catalog_run{2000411}.run() == "");
+}
+
 BOOST_AUTO_TEST_CASE(random_runs_lose_nothing_and_settle) {
     auto const only = test::from_environment("QUORATE_SEED", 0);
     auto const first = only != 0 ? only : test::from_environment("QUORATE_FIRST_SEED", 1);

@@ -23,7 +23,7 @@ public:
     /// At the first start of the listed hosts (rule: one-command-one-cluster).
     founder(node_id self, catalog_options const& o, intervals times, poll_id first)
         : self_{self}, times_{times}, patience_{o.stable_after}, seen_{times, first} {
-        for (auto const& h : o.hosts) seen_.add(h.id, h.address, true);
+        await_hosts(o.hosts);
     }
     /// For `verb::adopt` or `verb::rebuild`. `restored` is from the request's backup.
     founder(node_id self, request const& r, std::vector<edit> restored, intervals times,
@@ -40,7 +40,7 @@ public:
         edits_.emplace_back(switches{.keeps_replicas = r.what == verb::adopt});
         known_.apply({.all = edits_});
         seen_.add(self, {}, true);
-        for (auto const& m : r.members) seen_.add(m.id, m.address, true);
+        await_hosts(r.members);
         for (auto const& [id, address] : known_.directory()) seen_.add(id, address, true);
     }
 
@@ -52,6 +52,10 @@ public:
         return lowest;
     }
 
+    /// These hosts must report too, unless they are gone.
+    void await_hosts(std::vector<first_member> const& hosts) {
+        for (auto const& h : hosts) seen_.add(h.id, h.address, true);
+    }
     bool is_automatic() const { return !asked_; }
     std::uint64_t groups() const { return seen_.groups().size(); }
     void add_contacts(address_map& out) const {

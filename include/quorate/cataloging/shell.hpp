@@ -382,6 +382,10 @@ private:
         if (r.what == verb::adopt) founding_->uuid = member_->bound().catalog.uuid;
         if (!founding_->uuid)
             founder_.emplace(self(), r, std::move(restored), times_, first_survey_poll());
+        // A host with an empty disk and no links knows of no other host, and would found a
+        // second catalog alone (rule: new-catalogs-survey-first).
+        if (r.what == verb::rebuild && !member_->bound().catalog.uuid)
+            founder_->await_hosts(options_.hosts);
         founded_from_ = member_->bound().catalog.uuid;
         return {};
     }
