@@ -293,6 +293,7 @@ private:
             auto all = truth(*w.oracle);
             for (auto& h : all) h.is_active = is_calm() ? h.is_active : h.runs;
             why = is_paused && is_calm() ? "begins during a pause" : judge_move(before, after, all);
+            if (!why.empty() && has_dropped_voter(w, before, after)) why.clear();
             if (!is_calm()) moving_.clear();
             if (next.goal && w.oracle->has_ledger) moving_.insert(w.id);
             if (plan.moves_max < moving_.size()) why = "exceeds moves_max";
@@ -300,6 +301,15 @@ private:
         if (!why.empty())
             w.oracle->fail("O37: the change from" + text_of(before) + " to" + text_of(after) + " " +
                            why);
+    }
+    /// Whether a voter that leaves was dropped while its seat was vacant. The oracle learns of a
+    /// drop only from the disk.
+    bool has_dropped_voter(watched& w, decision_rule const& before, decision_rule const& after) {
+        return !is_paused && std::ranges::any_of(before.voters, [&](member_id m) {
+            if (has_host(after, m.id.value) || w.oracle->identity(m.id.value) != m) return false;
+            inspect(m.id.value);
+            return w.oracle->identity(m.id.value) != m;
+        });
     }
     /// A group may still count on the old disk only if its quorum is down, or was declared gone.
     void check_joined(std::size_t n) {

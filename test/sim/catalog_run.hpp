@@ -97,10 +97,15 @@ private:
             crash(n, sim::crash::process, {});
         }
         pause(false);
-        // Creations wait while all servers are being drained.
+        activate_hosts();
+        run_for(seconds{4});
+        // An earlier request for a host may have overtaken this one.
+        if (!poll(seconds{30}, [this] { return is_idle(); })) activate_hosts();
+    }
+    /// Creations wait while all servers are being drained.
+    void activate_hosts() {
         for (std::size_t n = 1; n <= size(); ++n)
             if (!fates[n].is_lost && n != drained_) set_host(n, host_state::active);
-        run_for(seconds{4});
     }
     /// Concurrent requests take effect in any order, and a rebuilt catalog has forgotten some.
     void restate_intent() {
