@@ -24,7 +24,7 @@ using quorate::machines::staged_folder;
 struct staging {
     bool unpacks(quorate::bytes_view bytes) const {
         quorate::reader in{bytes};
-        staged_folder{path}.unpack(in);
+        staged_folder{path.parent_path() / "other"}.unpack(in);
         return in.done();
     }
     /// A packed folder of empty files that claim this size.
