@@ -79,11 +79,10 @@ void append_configuration(state<Rules>& s, membership::configuration<typename Ru
         if (who != s.self) l->peers[*s.voters.position(who)] = new_peer(s, *l);
 }
 
-/// See raft::change(): checks that a change may begin, makes its plan and appends the first step.
+/// Why no change may begin now; success if one may.
 template <class Rules>
-failure start_change(state<Rules>& s, membership::electorate<typename Rules::quorum> const& next,
-                     membership::era const& era, effects& out) {
-    auto* const l = std::get_if<leader>(&s.office);
+failure check_change(state<Rules> const& s) {
+    auto const* const l = std::get_if<leader>(&s.office);
     if (!l) {
         auto const* f = s.following();
         if (!f || !f->leader) return {errc::no_leader, "no leader is known; try again soon"};
@@ -99,6 +98,16 @@ failure start_change(state<Rules>& s, membership::electorate<typename Rules::quo
         return {errc::change_in_progress,
                 codecs::concat({"membership change: the previous change, at log index ",
                                 s.voters_from.value, ", is not finished; wait for it"})};
+    return {};
+}
+
+/// See raft::change(): checks that a change may begin, makes its plan and appends the first step.
+template <class Rules>
+failure start_change(state<Rules>& s, membership::electorate<typename Rules::quorum> const& next,
+                     membership::era const& era, effects& out) {
+    if (auto bad = check_change(s)) return bad;
+    auto* const l = &std::get<leader>(s.office);
+    auto const& now = s.log.configuration()->value;
     for (auto const& m : next.members)
         if (!m.who.store)
             return {errc::configuration_invalid,

@@ -44,6 +44,15 @@ term_history terms_upto(state<Rules> const& s, log_index at) {
     return history;
 }
 
+/// What travels beside a message without entries. An offer carries the terms of its snapshot
+/// (rule: committed-entries-stay).
+template <class Rules>
+shared_bytes attachment_of(state<Rules> const& s, message const& m) {
+    auto const* const offer = std::get_if<messages::snapshot_offer>(&m.body);
+    if (!offer) return {};
+    return encode_history(terms_upto(s, offer->snapshot.at.index));
+}
+
 /// Writes down that this node has arrived, if only the first entry of its log says it. This must
 /// stand in the stream *before* the record that takes the entry away. The other way round, a power
 /// loss between the two could leave a cluster in which no node may campaign

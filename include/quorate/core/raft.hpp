@@ -491,6 +491,15 @@ public:
         replace_log(s_, what, std::move(there), out);
     }
 
+    /// Enters a term that another member has entered, if it is higher.
+    /// Precondition: `t` is at most term_max.
+    void note_term(term t, instant now, effects& out) {
+        checked_step const step{s_};
+        assert(t <= term_max);
+        s_.now = now;
+        learn_term(s_, t, out);
+    }
+
     /// This node has sent the snapshot of `at` to a member.
     void snapshot_sent(member_id to, log_id at) {
         checked_step const step{s_};

@@ -355,7 +355,7 @@ private:
         }
         for (auto& m : effects.messages)
             if (!waiters_.holds_back(m, *raft_) && !would_bind_spare(m))
-                network_.send(parcel{m, {}, attachment_of(m)});
+                network_.send(parcel{m, {}, core::attachment_of(raft_->state(), m)});
         // What stays here was sent in part: the rest may go at once (replicate).
         auto& loads = effects.loads;
         loads.erase(std::remove_if(loads.begin(), loads.end(), [&](auto& l) { return load(l); }),
@@ -369,13 +369,6 @@ private:
         if (effects.transfer_ended) news_.get_or_make().transfer_ended = effects.transfer_ended;
         if (effects.change_ended) news_.get_or_make().change_ended = effects.change_ended;
         if (effects.saved) news_.get_or_make().saved.push_back(*effects.saved);
-    }
-
-    /// An offer carries the terms of its snapshot (rule: committed-entries-stay).
-    shared_bytes attachment_of(message const& m) const {
-        auto const* const offer = std::get_if<messages::snapshot_offer>(&m.body);
-        if (!offer) return {};
-        return core::encode_history(core::terms_upto(raft_->state(), offer->snapshot.at.index));
     }
 
     void stage(core::writes::save_ballot const& w, entry_runs const&) {

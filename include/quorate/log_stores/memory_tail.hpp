@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/log_store.hpp>
+#include <quorate/entry.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 #include <vector>
@@ -67,8 +67,10 @@ public:
     /// That sync has begun.
     void taken_aside() { taken_ = next_; }
     /// The sync that took it has succeeded.
-    void synced() {
-        durable_ = taken_;
+    void synced() { synced_upto(taken_); }
+    /// The entries up to i are durable.
+    void synced_upto(log_index i) {
+        durable_ = i;
         trim();
     }
     /// Drops runs up to i, as far as they are durable.
@@ -141,7 +143,7 @@ private:
     log_index last_;           // of the log as staged
     log_index next_;           // of what was set aside; <= last_
     log_index taken_;          // of what the running sync took; <= last_
-    log_index durable_;        // what a sync made durable and no truncation replaced; <= taken_
+    log_index durable_;        // what a sync made durable and no truncation replaced
 };
 
 }  // namespace quorate::inline v1::log_stores

@@ -79,6 +79,21 @@ template <term_policy Terms, std::ranges::random_access_range Members, quorum_ru
     return {};
 }
 
+/// The same for the members of an electorate.
+template <term_policy Terms, class Quorum>
+[[gnu::cold]] failure check_electorate(std::string_view call, electorate<Quorum> const& e) {
+    struct place {
+        node_id id;
+        std::string const& address;
+        std::uint8_t priority;
+        bool witness;
+    };
+    std::vector<place> places;
+    for (member const& m : e.members)
+        places.push_back({m.who.id, m.address, m.priority, is_witness(m.who.store)});
+    return check_members<Terms>(call, places, e.quorum);
+}
+
 /// The members of a quorum system whose seats are held, as a system of its own, with the stores
 /// that hold them. Two configurations are compared by this, that is by nodes. A slot may belong to
 /// one node here and to another node there (rule: nodes-not-slots; Z55). Refers to the electorate,

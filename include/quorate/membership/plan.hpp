@@ -113,16 +113,7 @@ template <term_policy Terms, class Quorum>
     // A program that does not use these features need not know that its cluster does.
     if (era.level != 0) era.level |= now.era.level & levels::of_library;
     auto const refused = [](char const* why) { return failure{errc::configuration_invalid, why}; };
-    struct place {
-        node_id id;
-        std::string const& address;
-        std::uint8_t priority;
-        bool witness;
-    };
-    std::vector<place> places;
-    for (member const& m : next.members)
-        places.push_back({m.who.id, m.address, m.priority, is_witness(m.who.store)});
-    if (auto bad = check_members<Terms>("membership change", places, next.quorum)) return bad;
+    if (auto bad = check_electorate<Terms>("membership change", next)) return bad;
     if (auto bad = check_placements("membership change", next.placements, next.quorum.members()))
         return bad;
 
