@@ -109,6 +109,7 @@ quorate_program(live_counter live_counter LINK quorate::compiled quorate::servic
 quorate_program(shards shards/shards.cpp LINK quorate::hosted)
 quorate_program(shard_catalog shards/catalog.cpp LINK quorate::catalog)
 quorate_program(own_quorum own_quorum)
+quorate_program(raw_cluster raw_cluster WITHOUT_BASE)
 quorate_program(tls_cluster tls_cluster LINK OpenSSL::SSL)
 add_subdirectory(grpc_cluster)
 quorate_program(check_history check_history)

@@ -149,6 +149,11 @@ PARTS = {
                     "retries": "node/retry.hpp node/session.hpp",
                     "until": "node/office.hpp node/until.hpp"},
         asserts="driver/", former=FORMER),
+    "raw_node": Part(
+        "Raft for any event loop", "raw_node.hpp",
+        {"raw": Layer("raw_node.hpp raw/",
+                      f"{MEMBERSHIP} contracts core log_stores transports driver")},
+        namespaces={"raw": "raw_node.hpp"}, asserts="raw/"),
     "analysis": Part(
         "evaluates quorum systems", "analysis/analyze.hpp",
         {"analysis": Layer("analysis/ membership/survival.hpp quorums/analysis.hpp "

@@ -1,0 +1,221 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_RAW_DISCOVERY_HPP
+#define QUORATE_RAW_DISCOVERY_HPP
+
+#include <cstdint>
+#include <optional>
+#include <quorate/entropy.hpp>
+#include <quorate/membership/laws.hpp>
+#include <quorate/raw/options.hpp>
+#include <quorate/raw/packet.hpp>
+#include <quorate/raw/protocol.hpp>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::raw {
+
+/// Finds the stores of the nodes that a bootstrap or a membership change names, and then gives the
+/// request to the core (rule: asked-before-admitted).
+///
+/// A node bootstraps only if each other member has answered twice that it has no cluster and does
+/// not bootstrap. The second round begins after the first has ended, so all were empty at one
+/// moment. A node yields to a rival with a lower ID by answering like that, and forgetting its own
+/// answers. So of two rivals, only one can finish (rule: one-first-configuration).
+template <class Rules>
+class discovery {
+public:
+    using quorum = typename Rules::quorum;
+
+    instant deadline() const { return ask_at_; }
+
+    [[gnu::cold]] failure bootstrap(protocol<Rules>& p, raw_membership<quorum> const& wanted,
+                                    std::uint64_t tag) {
+        if (auto bad = prepare(p, "bootstrap", wanted)) return bad;
+        auto const self = p.raft().self();
+        bool const is_new = !p.envelope().cluster;
+        if (is_new && !next_.is_voter(self))
+            return {errc::configuration_invalid,
+                    "bootstrap: this node is not a voter; call it only at the voters"};
+        if (is_new && next_.members.size() == 1 && !p.options().nobody_else)
+            return {errc::option_invalid,
+                    "bootstrap: a single member cannot ask whether its cluster exists; set "
+                    "nobody_else for the first start only"};
+        writer list;
+        quorums::encode_quorum(list, wanted.quorum);
+        for (auto const& m : next_.members) list.number(m.who.id);
+        plan_ = codecs::crc32c(0, list.view()) | 1U;
+        p.requests().survey = tag;
+        if (is_new) restart(p);
+        else end(p, {});
+        return {};
+    }
+
+    /// `replaced` is a member whose store is asked for again; or none.
+    [[gnu::cold]] failure change(protocol<Rules>& p, raw_membership<quorum> const& wanted,
+                                 node_id replaced, std::uint64_t tag) {
+        if (auto bad = core::check_change(p.raft().state())) return bad;
+        if (auto bad = prepare(p, "membership change", wanted)) return bad;
+        if (replaced && !next_.find(replaced))
+            return {errc::unknown_node,
+                    codecs::concat({"node ", replaced.value, " is not a member; add it instead"})};
+        for (auto& m : next_.members)
+            if (auto const* known = p.raft().configuration()->current.find(m.who.id))
+                if (m.who.id != replaced) m.who = known->who;
+        p.requests().survey = tag;
+        term_ = p.raft().current_term();
+        give_up_at_ = p.now() + patience_timeouts * p.options().core.election_timeout;
+        ask_at_ = p.now();
+        ++round_;
+        return {};
+    }
+
+    [[gnu::cold]] void on_probe(protocol<Rules>& p, probe const& m, cluster_id cluster) {
+        if (!m.to.store) return answer(p, m);
+        auto const& raft = p.raft();
+        // (rule: answer-names-its-request)
+        bool const is_current = m.to == raft.self() && m.start == raft.start() && m.round == round_;
+        if (!is_current || !is_asking(p)) return;
+        if (plan_ != 0 && m.excludes) return on_other_store(p, m.from.id);
+        if (plan_ != 0 && m.plan != 0 && m.plan != plan_)
+            return end(p, errc::configuration_invalid, m.from.id,
+                       "bootstraps with other members; give all nodes the same list");
+        if (plan_ != 0 && (cluster || m.plan != 0)) return;  // that cluster will call this node
+        if (cluster && cluster != p.envelope().cluster)
+            return end(p, errc::wrong_cluster, m.from.id,
+                       "belongs to another cluster; start it with empty storage");
+        for (auto& member : next_.members)
+            if (member.who == member_id{m.from.id, {}}) member.who = m.from;
+    }
+
+    /// Node `from` has a cluster, of which this store is not a member.
+    [[gnu::cold]] void on_other_store(protocol<Rules>& p, node_id from) {
+        if (is_bootstrapping(p))
+            end(p, errc::wrong_cluster, from,
+                "has a cluster already, so none was created; keep this node running, and call "
+                "replace_member or change_membership at the leader");
+    }
+
+    /// Called in each flush.
+    void run(protocol<Rules>& p) {
+        if (p.requests().survey) continue_request(p);
+    }
+
+private:
+    static constexpr int patience_timeouts = 3;
+
+    bool is_bootstrapping(protocol<Rules>& p) const { return plan_ != 0 && !p.envelope().cluster; }
+    bool is_asking(protocol<Rules>& p) const {
+        return plan_ != 0 ? is_bootstrapping(p) : p.requests().survey.has_value();
+    }
+
+    /// Sets `next_`, in which only this node has a store.
+    [[gnu::cold]] failure prepare(protocol<Rules>& p, char const* call,
+                                  raw_membership<quorum> const& wanted) {
+        if (p.requests().survey || p.requests().change)
+            return {errc::change_in_progress,
+                    "a bootstrap or membership change is unfinished; wait for its completion"};
+        next_ = {wanted.quorum, {}};
+        auto& members = next_.members;
+        auto const self = p.raft().self();
+        auto const add = [&](node_id id) {
+            if (membership::members_max < members.size()) return;  // refused below
+            // A configuration needs an address, which only the caller knows.
+            members.push_back({id == self.id ? self : member_id{id, {}}, "-"});
+            for (auto i = members.size() - 1; i != 0 && id < members[i - 1].who.id; --i)
+                std::swap(members[i], members[i - 1]);
+        };
+        for (node_id const id : wanted.quorum.members()) add(id);
+        for (node_id const id : wanted.learners) add(id);
+        return membership::check_electorate<typename Rules::terms>(call, next_);
+    }
+
+    [[gnu::cold]] void answer(protocol<Rules>& p, probe const& question) {
+        auto const self = p.raft().self();
+        auto plan = is_bootstrapping(p) ? plan_ : 0;
+        if (plan != 0 && plan == question.plan && question.from.id < self.id) {
+            plan = 0;
+            restart(p);
+        }
+        auto const* const c = p.raft().configuration();
+        p.send({self, question.from, question.start, question.round, plan,
+                c && !c->is_member(question.from)});
+    }
+
+    void restart(protocol<Rules>& p) {
+        previous_.clear();
+        next_round(p);
+    }
+    void next_round(protocol<Rules>& p) {
+        for (auto& m : next_.members)
+            if (m.who != p.raft().self()) m.who.store = {};
+        ++round_;
+        ask_at_ = p.now();
+        p.wake();
+    }
+
+    [[gnu::cold]] void continue_request(protocol<Rules>& p) {
+        auto const& raft = p.raft();
+        if (!is_asking(p)) {
+            ask_at_ = instant::max();
+            if (raft.commit()) end(p, {});
+            return;
+        }
+        if (plan_ == 0 && (!p.leads() || term_ != raft.current_term()))
+            return end(p, request_error(errc::leadership_lost));
+        node_id missing;
+        for (auto const& m : next_.members) {
+            if (m.who.store) continue;
+            missing = m.who.id;
+            if (ask_at_ <= p.now()) p.send({raft.self(), m.who, raft.start(), round_, plan_});
+        }
+        if (ask_at_ <= p.now()) ask_at_ = p.now() + p.options().core.heartbeat_interval;
+        if (!missing) return plan_ != 0 ? found_cluster(p) : begin_change(p);
+        if (plan_ == 0 && give_up_at_ <= p.now())
+            end(p, errc::node_not_found, missing,
+                "does not answer; start it with the same cluster name and policies");
+    }
+
+    /// The cluster's UUID and its first entry are in one record, so a crash leaves both or neither.
+    [[gnu::cold]] void found_cluster(protocol<Rules>& p) {
+        if (std::exchange(previous_, next_.members) != next_.members) return next_round(p);
+        membership::configuration<quorum> first{next_, std::nullopt};
+        membership::number_members(first);
+        system_entropy const random;
+        p.log().bind({random(), random()});
+        p.step([&](auto& raft, auto& out) { raft.bootstrap(std::move(first), p.now(), out); });
+    }
+
+    [[gnu::cold]] void begin_change(protocol<Rules>& p) {
+        failure bad;
+        p.step([&](auto& raft, auto& out) { bad = raft.change(next_, p.now(), out); });
+        if (!bad) std::swap(p.requests().change, p.requests().survey);
+        end(p, std::move(bad));
+    }
+
+    void end(protocol<Rules>& p, errc code, node_id id, char const* problem) {
+        end(p, {code, codecs::concat({"node ", id.value, " ", problem})});
+    }
+    void end(protocol<Rules>& p, failure error) {
+        p.requests().end(p.requests().survey, std::move(error));
+        plan_ = 0;
+        ask_at_ = instant::max();
+    }
+
+    membership::electorate<quorum> next_;       // a member has no store until it has answered
+    std::vector<membership::member> previous_;  // the answers of a bootstrap's last round
+    std::uint32_t plan_ = 0;                    // see probe; not 0 until a bootstrap completes
+    std::uint64_t round_ = 0;
+    instant ask_at_ = instant::max();
+    term term_;  // of a change, like give_up_at_
+    instant give_up_at_;
+};
+
+}  // namespace quorate::inline v1::raw
+
+#include <quorate/macros/pop.hpp>
+
+#endif

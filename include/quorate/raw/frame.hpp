@@ -1,0 +1,98 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_RAW_FRAME_HPP
+#define QUORATE_RAW_FRAME_HPP
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <quorate/codecs/crc32c.hpp>
+#include <quorate/codecs/reader.hpp>
+#include <quorate/codecs/writer.hpp>
+#include <quorate/entry_run.hpp>
+#include <utility>
+#include <vector>
+
+/// What the messages, records and snapshot headers of a raw node share (doc/formats/raw_node.md).
+namespace quorate::inline v1::raw {
+
+enum class frame_type : std::uint8_t { message = 'M', record = 'R', snapshot = 'S' };
+
+inline constexpr std::uint8_t format_version = 1;
+
+/// Returns the offset for `end_frame`.
+inline std::size_t begin_frame(writer& out, frame_type type) {
+    auto const offset = out.size();
+    out.u8(static_cast<std::uint8_t>(type));
+    out.u8(format_version);
+    return offset;
+}
+
+/// Appends the checksum, and returns it.
+inline std::uint32_t end_frame(writer& out, std::size_t offset) {
+    auto const checksum = codecs::crc32c(0, out.view().subspan(offset));
+    out.u32(checksum);
+    return checksum;
+}
+
+struct frame {
+    std::uint8_t version = 0;
+    std::uint32_t checksum = 0;
+    bytes_view body;
+};
+
+/// Nothing if the bytes are damaged, or of another type. All versions keep this frame, so that a
+/// newer record is never mistaken for a torn one.
+inline std::optional<frame> open_frame(bytes_view bytes, frame_type type) {
+    if (bytes.size() < 6 || bytes[0] != static_cast<std::byte>(type)) return std::nullopt;
+    auto const covered = bytes.first(bytes.size() - 4);
+    auto const checksum = codecs::load_little<std::uint32_t>(bytes.last(4).data());
+    if (codecs::crc32c(0, covered) != checksum) return std::nullopt;
+    return frame{static_cast<std::uint8_t>(bytes[1]), checksum, covered.subspan(2)};
+}
+
+inline void write_member(writer& out, member_id who) {
+    out.number(who.id);
+    out.uuid(who.store);
+}
+inline member_id read_member(reader& in) { return {in.number<node_id>(), in.uuid<incarnation>()}; }
+
+/// Frames that wait for `flush`, each with a number. Its memory is reused.
+class frame_queue {
+public:
+    std::size_t size() const { return waiting_.items.size(); }
+
+    /// Write a frame here, and then call `push`.
+    writer& buffer() { return waiting_.bytes; }
+    void push(std::uint64_t number) { waiting_.items.push_back({number, waiting_.bytes.size()}); }
+
+    /// Calls `f(number, bytes)` for each frame. What `f` pushes waits for the next call.
+    template <class F>
+    void drain(F f) {
+        if (waiting_.items.empty()) return;
+        std::swap(waiting_, leaving_);
+        std::size_t begin = 0;
+        for (auto const& [number, end] : leaving_.items) {
+            f(number, leaving_.bytes.view().subspan(begin, end - begin));
+            begin = end;
+        }
+        leaving_.items.clear();
+        leaving_.bytes.clear();
+    }
+
+private:
+    struct item {
+        std::uint64_t number = 0;
+        std::size_t end = 0;
+    };
+    struct batch {
+        writer bytes;
+        std::vector<item> items;
+    };
+    batch waiting_;
+    batch leaving_;
+};
+
+}  // namespace quorate::inline v1::raw
+
+#endif

@@ -1,0 +1,158 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_RAW_RECOVERY_HPP
+#define QUORATE_RAW_RECOVERY_HPP
+
+#include <cstdint>
+#include <optional>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/printable.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/log_stores/log_outline.hpp>
+#include <quorate/raw/key_index.hpp>
+#include <quorate/raw/options.hpp>
+#include <quorate/raw/record.hpp>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::raw {
+
+/// What the records and the snapshot of a store say.
+struct stored_log {
+    std::optional<hard_state> state;  ///< none in a new store
+    record_head newest;               ///< its key is 0 in a new store
+    std::uint32_t checksum = 0;       ///< of that record
+    std::uint64_t chain_begin = 0;    ///< no key is missing from here on
+    log_index missing;                ///< the chain lacks the entries up to here
+    log_stores::log_outline outline;
+    key_index keys;
+    snapshot_header snapshot;
+    log_index applied;
+    failure error;
+
+    failure add(std::uint64_t key, bytes_view bytes) {
+        record r;
+        if (auto bad = read_record(key, bytes, r)) return bad;
+        if (key <= newest.key)
+            return {errc::store_corrupt,
+                    codecs::concat({"record ", key, " comes after record ", newest.key,
+                                    "; pass each record once, in the order of the keys"})};
+        if (newest.key != 0 && r.head.store != newest.store)
+            return bad_record(key, "belongs to another store than the one before it");
+        // Obsolete records may be deleted in any order, so only `finish` can judge a gap.
+        bool const follows = newest.key != 0 && key == newest.key + 1;
+        if (follows && r.head.previous != checksum)  // (rule: cut-tail-stays-cut)
+            return bad_record(key, "was not written after the one before it");
+        if (!follows) chain_begin = key;
+        if (!follows || newest.last() < r.head.kept || r.head.kept < missing) {
+            missing = r.head.kept;
+            outline = {};
+            keys = {};
+        }
+        outline.truncate_after(r.head.kept);
+        for_each_entry(r.entries, [&](entry_view const& e) {
+            outline.append(e.header.id());
+            if (e.header.kind == entry_kind::configuration)
+                outline.append_configuration(e.header.id(), shared_bytes::copy_of(e.payload));
+        });
+        keys.add(r.head, bytes.size());
+        if (r.state) state = std::move(r.state);
+        newest = r.head;
+        checksum = r.checksum;
+        return {};
+    }
+
+    /// Drops what is compacted, and checks that the rest is whole, and this node's.
+    [[gnu::cold]] failure finish(raw_options const& options) {
+        if (error) return error;
+        if (newest.key != 0)
+            if (auto bad = finish_log()) return bad;
+        if (state && (state->self.id != options.id || state->name != options.cluster))
+            return {errc::store_foreign,
+                    codecs::concat({"the storage belongs to node ", state->self.id.value,
+                                    " of the cluster \"", codecs::printable(state->name),
+                                    "\"; use these options, or another storage"})};
+        if (state && snapshot.base.at.index < state->base.at.index)
+            return {
+                errc::store_corrupt,  // (rule: snapshot-within-the-log)
+                codecs::concat({"the log needs a snapshot of entry ", state->base.at.index.value,
+                                " or later; pass its header to add_snapshot, or copy the "
+                                "snapshot of another member"})};
+        if (newest.last() < applied)
+            return {errc::store_corrupt,
+                    codecs::concat({"the state has entry ", applied.value, ", but the log ends at ",
+                                    newest.last().value, "; empty both, and replace the member"})};
+        return {};
+    }
+
+private:
+    [[gnu::cold]] failure finish_log() {
+        if (!state || state->first_key < chain_begin)  // (rule: lost-is-not-compacted)
+            return bad_record(chain_begin - 1, "is missing");
+        auto const base = state->base.at;
+        bool is_valid = missing <= base.index && base.index <= newest.last() &&
+                        state->self.store.low == newest.store && state->first_key <= newest.key &&
+                        (state->cluster || (!newest.last() && !state->ballot.term));
+        if (base.index < newest.last()) outline.compact_to(state->base);
+        else outline.reset_to(state->base);
+        keys.compact(base.index, state->first_key);
+        if (auto const* const oldest = keys.after(base.index))
+            is_valid = is_valid && oldest->first_key <= oldest->last_key;
+        auto last_term = base.term;
+        for (auto const& run : outline.terms)
+            is_valid = is_valid && std::exchange(last_term, run.term) <= run.term;
+        if (is_valid && last_term <= state->ballot.term) return {};
+        return bad_record(newest.key, "ends a log that contradicts itself");
+    }
+};
+
+struct access;
+
+}  // namespace quorate::inline v1::raw
+
+namespace quorate::inline v1 {
+
+/// Collects what a node's storage holds, for the constructor of `raw_node`. An unused one stands
+/// for empty storage. It keeps no commands, so a log need not fit into memory.
+///
+/// All that it is given must be durable, so sync the storage first (rule: found-is-not-durable).
+/// It accepts any bytes, and keeps no reference to them. Its first error is final, and also stops
+/// the node that is made from it, so a damaged record is never skipped.
+class raw_recovery {
+public:
+    /// Takes each stored record, in the order of the keys. Errors: store_corrupt, store_version.
+    failure add(std::uint64_t key, bytes_view record) {
+        if (!log_.error) log_.error = log_.add(key, record);
+        return log_.error;
+    }
+
+    /// Takes the header of a stored snapshot. Of several, the newest counts.
+    /// Errors: store_corrupt, store_version.
+    failure add_snapshot(bytes_view header) {
+        raw::snapshot_header found;
+        if (!log_.error) log_.error = raw::read_snapshot_header(header, found);
+        if (log_.snapshot.base.at.index < found.base.at.index) log_.snapshot = std::move(found);
+        return log_.error;
+    }
+
+    /// For a state that survives restarts: the index of the last `apply`, `save_snapshot` or
+    /// `restore_snapshot` that it includes. `apply` continues after it.
+    void set_applied(log_index index) { log_.applied = index; }
+
+    /// Whether a record matches its checksum. It helps to find the torn end of a file.
+    static bool is_intact(bytes_view record) {
+        return raw::open_frame(record, raw::frame_type::record).has_value();
+    }
+
+private:
+    friend raw::access;
+    raw::stored_log log_;
+};
+
+}  // namespace quorate::inline v1
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,177 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_TEST_LIBRARY_RAW_RIG_HPP
+#define QUORATE_TEST_LIBRARY_RAW_RIG_HPP
+
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
+#include <optional>
+#include <quorate/raw_node.hpp>
+#include <span>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+/// Raw nodes whose disks and network a test moves by hand.
+namespace raw_rig {
+
+using namespace quorate;
+
+inline bytes_view view(std::string_view s) { return std::as_bytes(std::span{s}); }
+inline std::string text(bytes_view b) {
+    return {reinterpret_cast<char const*>(b.data()), b.size()};
+}
+
+struct letter {
+    std::uint64_t from = 0;
+    std::uint64_t to = 0;
+    std::string bytes;
+};
+
+struct saved {
+    std::string header;
+    std::string state;
+};
+
+struct server {
+    raw_options options;
+    std::vector<letter>* wire = nullptr;
+    instant const* now = nullptr;
+    std::optional<raw_node<>> raft{};
+
+    std::map<std::uint64_t, std::string> disk{};
+    std::uint64_t synced = 0;
+    saved snapshot{};
+    bool syncs = true;
+    bool answers_loads = true;
+    bool is_cut_off = false;
+    std::function<void()> on_apply{};
+
+    std::string state{};
+    std::map<std::uint64_t, errc> ended{};
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> loads{};
+    std::uint64_t obsolete_before = 0;
+    node_id fetch_from{};
+
+    /// After a power failure, if it has run before.
+    void start(log_index applied = {}) {
+        disk.erase(disk.upper_bound(synced), disk.end());
+        raw_recovery recovered;
+        for (auto const& [key, record] : disk) recovered.add(key, view(record));
+        if (!snapshot.header.empty()) recovered.add_snapshot(view(snapshot.header));
+        recovered.set_applied(applied);
+        if (!applied) state.clear();
+        ended.clear();
+        raft.emplace(options, std::move(recovered), options.id.value, *now);
+    }
+    void wipe() {
+        synced = obsolete_before = 0;
+        snapshot = {};
+        start();
+    }
+    void sync() { raft->durable(synced = disk.rbegin()->first, *now); }
+    errc flush() { return raft->flush(*this).code; }
+    errc propose(std::string_view command, std::uint64_t tag) {
+        return raft->propose(view(command), tag, *now).code;
+    }
+    errc keep(saved const& s) {
+        snapshot = s;
+        return raft->snapshot_saved(view(s.header), *now).code;
+    }
+    bool has_ended(std::uint64_t tag, errc code = errc::ok) const {
+        return ended.contains(tag) && ended.at(tag) == code;
+    }
+
+    void send(node_id to, bytes_view message) const {
+        if (!is_cut_off) wire->push_back({options.id.value, to.value, text(message)});
+    }
+    void store(std::uint64_t key, bytes_view record) {
+        BOOST_REQUIRE(disk.emplace(key, text(record)).second);
+        if (syncs) sync();
+    }
+    void load(std::uint64_t first, std::uint64_t last) {
+        loads.emplace_back(first, last);
+        BOOST_REQUIRE(obsolete_before <= first && last <= synced);
+        for (auto key = last; answers_loads && first <= key; --key)
+            raft->loaded(key, view(disk.at(key)));
+    }
+    void apply(log_index, bytes_view command) {
+        state += text(command);
+        if (on_apply) on_apply();
+    }
+    void completed(std::uint64_t tag, failure const& error) {
+        BOOST_REQUIRE(ended.emplace(tag, error.code).second);
+    }
+    void save_snapshot(log_index, bytes_view header) { keep({text(header), state}); }
+    void fetch_snapshot(node_id from) { fetch_from = from; }
+    std::string const& restore_snapshot(log_index) {
+        state = snapshot.state;
+        return snapshot.header;
+    }
+    void discard_before(std::uint64_t key) { obsolete_before = key; }
+};
+
+inline raw_membership<majority> const three{majority::of(1, 2, 3)};
+
+struct cluster {
+    instant now;
+    std::vector<letter> wire;
+    std::deque<server> servers;
+    std::uint64_t last_tag = 1000;
+
+    /// Four nodes with empty storage.
+    explicit cluster(raw_options options = {}) {
+        if (options.cluster.empty()) options.cluster = "test";
+        options.retained_entries = 0;
+        for (options.id = {1}; options.id.value <= 4; ++options.id.value) {
+            servers.push_back({options, &wire, &now});
+            servers.back().start();
+        }
+    }
+
+    server& operator[](std::uint64_t id) { return servers.at(id - 1); }
+
+    /// Each step delivers the messages, and takes 10 ms.
+    void run(int steps = 30) {
+        for (; steps != 0; --steps) {
+            now += std::chrono::milliseconds{10};
+            for (auto const& m : std::exchange(wire, {}))
+                if (auto& to = (*this)[m.to]; !to.is_cut_off) to.raft->receive(view(m.bytes), now);
+            for (auto& s : servers) {
+                s.raft->tick(now);
+                s.flush();
+            }
+        }
+    }
+
+    /// Node 1 then leads nodes 1 to 3.
+    void bootstrap() {
+        BOOST_REQUIRE(!servers[0].raft->bootstrap(three, ++last_tag, now));
+        run();
+        BOOST_REQUIRE(servers[0].has_ended(last_tag));
+    }
+
+    /// One record for each character.
+    void write(std::string_view commands, std::uint64_t at = 1) {
+        for (char const& c : commands) {
+            BOOST_REQUIRE((*this)[at].propose({&c, 1}, ++last_tag) == errc::ok);
+            run(1);
+        }
+        run(5);
+        BOOST_REQUIRE((*this)[at].has_ended(last_tag));
+    }
+
+    void compact(std::uint64_t id) {
+        (*this)[id].raft->request_snapshot();
+        run(2);
+    }
+};
+
+}  // namespace raw_rig
+
+#endif
