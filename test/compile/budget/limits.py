@@ -95,6 +95,14 @@ def work_findings(measured: Figures, work_max: dict[str, float]) -> list[str]:
             for file, figure in work.items() if figure > work_max[file]]
 
 
+def share_findings(measured: Figures, file: str, other: str, share: float) -> list[str]:
+    """Like `work_findings`, for a limit that is a share of another program's work."""
+    if other not in measured:
+        return []
+    most = share * measured[other][columns(other).index("work")]
+    return work_findings(measured, {file: round(most, 3)})
+
+
 def time_findings(file: str, ratios: Iterable[float], most: float) -> list[str]:
     """Load can spoil a measurement, so up to three are taken from `ratios`, until one passes."""
     if any(ratio <= most for ratio in islice(ratios, 3)):

@@ -65,6 +65,12 @@ class Findings(unittest.TestCase):
         [found] = limits.work_findings(scaled(0, 1.001), {"a.cpp": 2.0})
         self.assertRegex(found, "^a.cpp: work is 2.002, above its fixed limit of 2.0")
 
+    def test_a_share_of_work_follows_the_other_program(self) -> None:
+        for work, count in (6.0, 0), (5.9, 1):
+            measured = RECORDED | {"b.cpp": (work, 9.0, 90.0)}
+            self.assertEqual(len(limits.share_findings(measured, "a.cpp", "b.cpp", 1 / 3)), count)
+        self.assertEqual(limits.share_findings({}, "a.cpp", "b.cpp", 1 / 3), [])
+
     def test_time_is_measured_again_only_while_it_is_too_long(self) -> None:
         ratios = iter([2.1, 2.0, 9.0])
         self.assertEqual(limits.time_findings("a.cpp", ratios, 2.0), [])
