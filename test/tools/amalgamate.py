@@ -7,6 +7,7 @@ The following features are included only if their macro is defined, because they
 or need another library:
   QUORATE_WITH_TESTING  the simulator and the conformance kits
   QUORATE_WITH_HOST     hosts of many groups
+  QUORATE_WITH_RAW_NODE raw_node, which needs no macro in a header without the part node
   QUORATE_WITH_ROCKSDB  the log store over RocksDB
   QUORATE_WITH_TLS      the transport over OpenSSL
   QUORATE_WITH_SERVICE  server, admin_server, client and the JSON mapping; they need Boost.JSON
@@ -39,7 +40,7 @@ OPTIONAL = {
     "QUORATE_WITH_SERVE": set(headers_matching("serve.hpp service/process/serve_main.hpp")),
     "QUORATE_WITH_CLIENT_ENGINE": set(headers_matching("client_src.hpp")),
 }
-for bundle, (_, enabling_macro) in BUNDLES.items():
+for bundle, (_, enabling_macro, _) in BUNDLES.items():
     if enabling_macro:
         OPTIONAL.setdefault(enabling_macro, set()).update(parts.headers_of({bundle}))
 # Each macro on the left is defined if one on the right is.
@@ -155,31 +156,36 @@ def any_defined(macros: list[str]) -> str:
     return " || ".join(f"defined({macro})" for macro in macros)
 
 
+def node_sections(names: list[str], headers: dict[str, Header], known: set[str]) -> str:
+    """Like `section`, but a file whose engine is compiled elsewhere skips most of the text."""
+    # The headers that a file needs if it only uses nodes.
+    calls = reachable([UMBRELLA, *NAMED.intersection(names)],
+                      lambda name: headers[name].calls if name in headers else [])
+    rest = [name for name in names if name not in calls and name != ENGINE]
+    wanted = any_defined(["QUORATE_WITH_ENGINE", *MACROS])
+    return (f"{section([name for name in names if name in calls], headers, known)}"
+            f"\n#if !defined(QUORATE_SEPARATE_COMPILATION) || {wanted}\n"
+            f"{section(rest, headers, set(known))}\n#endif\n"
+            f"\n#ifdef QUORATE_WITH_ENGINE\n{headers[ENGINE].text}#endif\n")
+
+
 def amalgamate(chosen: set[str]) -> str:
     headers = {name: Header(name) for name in set(parts.headers_of(chosen)) - LEFT_OUT - IN_PLACE}
     absent = {macro for macro, names in OPTIONAL.items() if headers.keys().isdisjoint(names)}
     refusals = "".join(
         f'#ifdef {macro}\n#error "{macro} needs a part that amalgamate.py --only left out; '
         f'this header has: {", ".join(sorted(chosen))}"\n#endif\n' for macro in sorted(absent))
-    groups = group_by_macros(headers, absent)
-    always = set()
-    names = groups.pop("")
-    # The headers that a file needs if it only uses nodes.
-    calls = reachable([UMBRELLA, *NAMED.intersection(names)],
-                      lambda name: headers[name].calls if name in headers else [])
-    rest = [name for name in names if name not in calls and name != ENGINE]
-    wanted = any_defined(["QUORATE_WITH_ENGINE", *MACROS])
+    has_node = "node" in chosen
+    groups = group_by_macros(headers, absent if has_node else absent | {BUNDLES["raw_node"].macro})
+    always: set[str] = set()
+    body = (node_sections if has_node else section)(groups.pop(""), headers, always)
     implied = "".join(f"#if {any_defined(others)}\n#undef {macro}\n#define {macro}\n#endif\n"
                       for macro, others in IMPLIED.items())
-    umbrella = headers[UMBRELLA]
+    umbrella = Header(UMBRELLA)  # checks the versions of C++ and Boost
     out = (f"{umbrella.license}#ifndef QUORATE_HPP\n#define QUORATE_HPP\n\n"
            "// Written by test/tools/amalgamate.py. To get a part that few programs need, define\n"
            f"// its macro before this is included:\n// {', '.join(MACROS)}.\n\n"
-           f"{refusals}{implied}\n"
-           f"{umbrella.text}\n{section([name for name in names if name in calls], headers, always)}"
-           f"\n#if !defined(QUORATE_SEPARATE_COMPILATION) || {wanted}\n"
-           f"{section(rest, headers, set(always))}\n#endif\n"
-           f"\n#ifdef QUORATE_WITH_ENGINE\n{headers[ENGINE].text}#endif\n")
+           f"{refusals}{implied}\n{umbrella.text}\n{body}")
     for macros in sorted(groups, key=lambda macros: (len(macros.split()), macros)):
         condition = " && ".join(f"defined({macro})" for macro in macros.split())
         text = section(groups[macros], headers, set(always))

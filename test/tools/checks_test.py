@@ -35,6 +35,8 @@ class Rules(unittest.TestCase):
                                ("driver/calls/engine.hpp", "quorate/driver/engine.hpp"),
                                ("core/raft.hpp", "quorate/log_store.hpp"),
                                ("core/ring.hpp", "quorate/core/raft.hpp"),
+                               ("raw_node.hpp", "quorate/driver/engine.hpp"),
+                               ("node.hpp", "quorate/raw_node.hpp"),
                                ("client.hpp", "quorate/server.hpp"),
                                ("server.hpp", "quorate/host.hpp"),
                                ("log_stores/files.hpp", "unistd.h"),
@@ -43,9 +45,16 @@ class Rules(unittest.TestCase):
             self.assertIn("may not", layers.problem_of_include(f"quorate/{header}", target), header)
 
     def test_a_copy_has_what_it_needs_and_no_more(self) -> None:
-        self.assertEqual(parts.with_needs(["node"]), {"node"})
+        self.assertEqual(parts.with_needs(["node"]), {"protocol", "node"})
+        self.assertEqual(parts.with_needs(["raw_node"]), {"protocol", "raw_node"})
         self.assertEqual(parts.with_needs(["service"]),
-                         {"node", "analysis", "backups", "host_status", "client", "service"})
+                         {"protocol", "node", "analysis", "backups", "host_status", "client",
+                          "service"})
+
+    def test_released_parts_bring_the_node_but_no_raw_node(self) -> None:
+        for name in ("analysis backups host_status host client service hosted catalog serve_groups "
+                     "kits simulator fleet").split():
+            self.assertEqual(parts.with_needs([name]) & {"node", "raw_node"}, {"node"}, name)
 
     def test_no_file_is_listed_through_a_link(self) -> None:
         folders = {path.parent for path in repository.source_files().values()}

@@ -23,10 +23,14 @@ HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/journal.hpp", "
 NOT_FOR_CLIENTS = ("quorate/node.hpp", "/engine.hpp", "core/raft.hpp", "quorate/log_stores/",
                    "quorate/service/http/", "boost/beast", "boost/json", "openssl/")
 # What headers must not include, not even indirectly. Each rule has: the headers or their folders,
-# the QUORATE_SEPARATE_ macros that are defined, parts of the forbidden paths, and why.
+# the QUORATE_SEPARATE_ macros that are defined, parts of the forbidden paths, and why. A line
+# break matches the end of a path.
 UNREACHABLE = [
     ("core/ analysis/", (), ("boost/asio", "boost/system/error_code.hpp"),
      "this layer knows no I/O and no Boost.System"),
+    ("raw_node.hpp", (),
+     ("boost/asio", "boost/system/error_code.hpp", "thread\n", "mutex\n", "future\n",
+      "condition_variable\n"), "a raw node needs no Asio, threads or error_code"),
     ("quorums/", (), ("boost/",), "quorum systems need only the standard library"),
     ("quorate.hpp", ("COMPILATION",),
      ("quorate/core/", "quorate/driver/engine.hpp", "log_stores/wal.hpp", "boost/container/"),
@@ -183,7 +187,7 @@ def preprocess(paths: str, *flags: str) -> subprocess.CompletedProcess[str]:
 
 def check_unreachable() -> Iterator[str]:
     """Preprocesses the headers of each rule together; the first to include a file is named."""
-    targets = "\n".join({target for *_, target in includes()})
+    targets = "".join({f"{target}\n" for *_, target in includes()})
     ours = "\n".join(header_texts())
     for paths, separate, forbidden, why in UNREACHABLE:
         yield from (f"no #include matches {word}: correct UNREACHABLE in test/tools/layers.py"
@@ -199,7 +203,7 @@ def check_unreachable() -> Iterator[str]:
                 tree = tree.replace(header, header.removeprefix("quorate/"))
         for branch in re.split(r"(?m)^\. ", tree)[1:]:
             where = " ".join([branch.splitlines()[0], *macros])
-            yield from (f"{where}: includes {word}, perhaps through another header: {why}"
+            yield from (f"{where}: includes {word.strip()}, perhaps through another header: {why}"
                         for word in forbidden if word in branch)
 
 

@@ -26,7 +26,7 @@ TOLERANCE = 0.2  # so that an ordinary commit need not update the sizes
 
 def with_needs(names: Iterable[str]) -> set[str]:
     needs = needs_between({name: layer.bundle for name, layer in LAYERS.items()})
-    return set(reachable(names, lambda name: needs[name]))
+    return set(reachable(names, lambda name: [*needs[name], *BUNDLES[name].also.split()]))
 
 
 def headers_of(names: set[str]) -> list[str]:
@@ -64,6 +64,8 @@ def paths_of(bundle: str) -> list[str]:
              for path in layer.paths.split() if f"quorate/{path}" not in former_headers()]
     if bundle == "node":
         paths = [*sorted(path for path in paths if "/" in path), "*.hpp"]
+    if bundle == "protocol":  # its single files are too many to list
+        paths = [path for path in paths if path.endswith("/")]
     folders = {path for path in paths if path.endswith("/")}
     return [path for path in paths if not path.startswith(tuple(folders - {path}))]
 
@@ -75,7 +77,7 @@ def nearest_needs(bundle: str) -> list[str]:
 
 def table() -> str:
     rows = ["Part | Contents | Folders and files | Needs | Lines | Lines of a copy | kB of a copy"]
-    for name, (contents, _) in BUNDLES.items():
+    for name, (contents, *_) in BUNDLES.items():
         paths = " ".join(f"`{path}`" for path in paths_of(name))
         rows.append(" | ".join([f"`{name}`", contents, paths, ", ".join(nearest_needs(name)),
                                 sizes({name})[0], *sizes(with_needs([name]))]))

@@ -56,14 +56,15 @@ class Bundle(NamedTuple):
     """What users select with `parts.py --copy` and `amalgamate.py --only`."""
     contents: str
     macro: str = ""  # enables it in the single header
+    also: str = ""  # bundles that its copy has, although its headers do not need them
 
 
 # Lists of layers that many others need.
-COMMON = "values codecs decisions contracts"
+COMMON = "values codecs decisions entropy typed_codecs contracts"
 MEMBERSHIP = "values codecs decisions quorums membership"
 POLICIES = "log_stores snapshot_stores transports clocks observers"
 CALLS = f"{COMMON} quorums membership status node_values calls"
-NODE = f"{CALLS} driver node"
+NODE = f"{CALLS} driver_steps driver node"
 HOST = (f"{NODE} {POLICIES} host_status host_metrics shared_log shared_snapshots shared_transport "
         "hosting")
 CLIENT = f"{NODE} {POLICIES} machines threaded_node host_status host_metrics client"
@@ -76,21 +77,26 @@ PARTS = {
     "common": Part(
         "values, codecs and contracts", "codec.hpp state_machine.hpp",
         {"values": Layer("certificate_status.hpp cluster_time.hpp context.hpp entry.hpp "
-                         "entry_run.hpp errc.hpp error_category.hpp failure.hpp fwd.hpp "
+                         "entry_run.hpp errc.hpp failure.hpp fwd.hpp "
                          "known_types.hpp message.hpp optional_members.hpp options.hpp "
                          "options_of.hpp peer_identity.hpp shared_bytes.hpp since.hpp space.hpp "
                          "system_entropy.hpp time.hpp types.hpp user.hpp version.hpp "
                          "work_progress.hpp macros/ codecs/crc32c.hpp codecs/little_endian.hpp "
-                         "codecs/splitmix64.hpp core/on_demand.hpp core/ring.hpp"),
-         "codecs": Layer("codecs/", COMMON),
+                         "codecs/splitmix64.hpp core/on_demand.hpp core/ring.hpp", "", "protocol"),
+         "codecs": Layer("codecs/concat.hpp codecs/field_filter.hpp codecs/match.hpp "
+                         "codecs/printable.hpp codecs/reader.hpp codecs/uuid_text.hpp "
+                         "codecs/writer.hpp", "values", "protocol"),
+         "typed_codecs": Layer("codecs/", COMMON),
+         "entropy": Layer("entropy.hpp", "values", "protocol"),
          # The only contracts that the protocol knows.
-         "decisions": Layer("quorum_kind.hpp quorum_system.hpp term_policy.hpp", "values codecs"),
-         "contracts": Layer("clock.hpp codec.hpp command_guards.hpp deadlines.hpp entropy.hpp "
+         "decisions": Layer("quorum_kind.hpp quorum_system.hpp term_policy.hpp", "values codecs",
+                            "protocol"),
+         "contracts": Layer("clock.hpp codec.hpp command_guards.hpp deadlines.hpp "
                             "log_store.hpp log_stores/files.hpp observer.hpp snapshot_store.hpp "
                             "state_machine.hpp transport.hpp with_time.hpp timing/ "
                             "machines/adapted.hpp machines/check_types.hpp machines/markers.hpp "
                             "machines/result_types.hpp machines/shared_state.hpp "
-                            "machines/signatures.hpp turn_done.hpp "
+                            "machines/signatures.hpp turn_done.hpp error_category.hpp "
                             "machines/tagged_result.hpp machines/user_fields.hpp", COMMON)},
         allows={Ban.VIRTUAL: "error_category.hpp", Ban.ENTROPY: "entropy.hpp",
                 Ban.MACROS: "optional_members.hpp version.hpp"},
@@ -105,18 +111,30 @@ PARTS = {
         asserts="core/"),
     "raft": Part(
         "the protocol, without I/O", "quorums/majority.hpp",
-        {"quorums": Layer("quorums/", "values codecs decisions"),
-         "membership": Layer("membership/", MEMBERSHIP),
-         "core": Layer("core/", MEMBERSHIP),
+        {"quorums": Layer("quorums/", "values codecs decisions", "protocol"),
+         "membership": Layer("membership/", MEMBERSHIP, "protocol"),
+         "core": Layer("core/", MEMBERSHIP, "protocol"),
+         # The pure parts of stores, transports and the driver, which a raw node also uses.
+         "log_memory": Layer("log_stores/log_outline.hpp log_stores/memory_tail.hpp", "values",
+                             "protocol"),
+         "wire": Layer("transports/wire.hpp transports/frame_size.hpp", "values codecs",
+                       "protocol"),
+         "driver_steps": Layer("driver/contradiction_text.hpp driver/entry_batch.hpp",
+                               f"{MEMBERSHIP} core", "protocol"),
          "status": Layer("node/status.hpp node/autopilot_status.hpp node/program_version.hpp",
                          "values codecs membership")},
         namespaces={"announcements": "node/program_version.hpp"},
-        asserts="core/"),
+        asserts="core/ driver/"),
+    "raw_node": Part(
+        "Raft for any event loop", "raw_node.hpp",
+        {"raw": Layer("raw_node.hpp raw/",
+                      f"{MEMBERSHIP} entropy core log_memory wire driver_steps", "raw_node")},
+        namespaces={"raw": "raw_node.hpp"}, asserts="raw/"),
     "policies": Part(
         "disks, networks and clocks", "log_stores/wal.hpp transports/tcp.hpp",
-        {"log_stores": Layer("log_stores/", COMMON),
+        {"log_stores": Layer("log_stores/", f"{COMMON} log_memory"),
          "snapshot_stores": Layer("snapshot_stores/", f"{COMMON} log_stores"),
-         "transports": Layer("transports/", COMMON),
+         "transports": Layer("transports/", f"{COMMON} wire"),
          "clocks": Layer("clocks/", COMMON),
          "observers": Layer("observers/", f"{COMMON} status")},
         allows={Ban.REAL_TIME: "clocks/ observers/ transports/",
@@ -133,10 +151,10 @@ PARTS = {
                               "node/default_parts.hpp node/lost_quorum_report.hpp node/office.hpp "
                               "node/options.hpp node/policies.hpp node/position.hpp "
                               "node/quorum_of.hpp node/start.hpp node/until.hpp",
-                              f"{MEMBERSHIP} contracts core status {POLICIES}"),
+                              f"{MEMBERSHIP} {COMMON} core status {POLICIES}"),
          # Every file that uses a node compiles this, so it does not know the engine.
          "calls": Layer("driver/calls/ driver/machine/", CALLS),
-         "driver": Layer("driver/", f"{CALLS} core"),
+         "driver": Layer("driver/", f"{CALLS} core driver_steps"),
          "node": Layer("node.hpp src.hpp node/", f"{NODE} core clocks machines former"),
          "former": Layer(FORMER, f"{COMMON} core status log_stores snapshot_stores observers "
                                  "node_values node"),
@@ -149,11 +167,6 @@ PARTS = {
                     "retries": "node/retry.hpp node/session.hpp",
                     "until": "node/office.hpp node/until.hpp"},
         asserts="driver/", former=FORMER),
-    "raw_node": Part(
-        "Raft for any event loop", "raw_node.hpp",
-        {"raw": Layer("raw_node.hpp raw/",
-                      f"{MEMBERSHIP} contracts core log_stores transports driver")},
-        namespaces={"raw": "raw_node.hpp"}, asserts="raw/"),
     "analysis": Part(
         "evaluates quorum systems", "analysis/analyze.hpp",
         {"analysis": Layer("analysis/ membership/survival.hpp quorums/analysis.hpp "
@@ -237,9 +250,10 @@ PARTS = {
 
 # Released manuals use these names, so they stay, although they do not follow the parts.
 BUNDLES = {
-    "node": Bundle("`node`, `threaded_node`, quorum systems, stores, transports, TLS, observers, "
-                   "sessions"),
-    "analysis": Bundle("availability and load of quorum systems"),
+    "protocol": Bundle("quorum systems, and the core that both kinds of node share"),
+    "raw_node": Bundle("`raw_node`, without Asio", "QUORATE_WITH_RAW_NODE"),
+    "node": Bundle("`node`, `threaded_node`, stores, transports, TLS, observers, sessions"),
+    "analysis": Bundle("availability and load of quorum systems", also="node"),
     "backups": Bundle("taking and restoring backups"),
     "host_status": Bundle("status and metrics of hosts, which services also report",
                           "QUORATE_WITH_HOST_VALUES"),
