@@ -285,7 +285,7 @@ endif()
 quorate_program(serve_weighted servers/serve/sample.cpp EXCLUDE_FROM_ALL LINK quorate::service)
 target_compile_definitions(serve_weighted PRIVATE OWN_POLICIES)
 
-foreach(name codec core frame handshake host_log recovery resp stream)
+foreach(name codec core frame handshake host_log raw recovery resp stream)
     quorate_fuzz(${name})
 endforeach()
 quorate_fuzz(http LINK ${json})

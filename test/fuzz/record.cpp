@@ -585,4 +585,7 @@ int main(int argc, char** argv) {
     for (auto const& [name, input] : fuzz::recorded_introductions())
         to.add("handshake", name, input);
     for (int const syncs : {3, 12, 60, 200}) record_host_log(to, syncs);
+    // Node 3 misses a write and fetches a snapshot, node 4 replaces it, and node 2 restarts.
+    std::uint8_t const steps[] = {23, 46, 12, 4, 36, 4, 46, 8, 3, 4, 42, 0, 24, 4, 4, 57, 0, 4};
+    to.add("raw", "snapshot_and_change", std::as_bytes(std::span{steps}));
 }

@@ -3,7 +3,6 @@
 #ifndef QUORATE_TEST_LIBRARY_RAW_RIG_HPP
 #define QUORATE_TEST_LIBRARY_RAW_RIG_HPP
 
-#include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
 #include <deque>
@@ -12,6 +11,7 @@
 #include <optional>
 #include <quorate/raw_node.hpp>
 #include <span>
+#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -25,6 +25,11 @@ using namespace quorate;
 inline bytes_view view(std::string_view s) { return std::as_bytes(std::span{s}); }
 inline std::string text(bytes_view b) {
     return {reinterpret_cast<char const*>(b.data()), b.size()};
+}
+
+/// Not a check of Boost.Test, because the fuzzer uses this file too.
+inline void expect(bool holds, char const* what) {
+    if (!holds) throw std::logic_error{what};
 }
 
 struct letter {
@@ -67,10 +72,11 @@ struct server {
         recovered.set_applied(applied);
         if (!applied) state.clear();
         ended.clear();
+        obsolete_before = 0;
         raft.emplace(options, std::move(recovered), options.id.value, *now);
     }
     void wipe() {
-        synced = obsolete_before = 0;
+        synced = 0;
         snapshot = {};
         start();
     }
@@ -88,15 +94,16 @@ struct server {
     }
 
     void send(node_id to, bytes_view message) const {
-        if (!is_cut_off) wire->push_back({options.id.value, to.value, text(message)});
+        if (!is_cut_off && 1 <= to.value && to.value <= 4)
+            wire->push_back({options.id.value, to.value, text(message)});
     }
     void store(std::uint64_t key, bytes_view record) {
-        BOOST_REQUIRE(disk.emplace(key, text(record)).second);
+        expect(disk.emplace(key, text(record)).second, "a key is stored once");
         if (syncs) sync();
     }
     void load(std::uint64_t first, std::uint64_t last) {
         loads.emplace_back(first, last);
-        BOOST_REQUIRE(obsolete_before <= first && last <= synced);
+        expect(obsolete_before <= first && last <= synced, "only stored records are loaded");
         for (auto key = last; answers_loads && first <= key; --key)
             raft->loaded(key, view(disk.at(key)));
     }
@@ -105,7 +112,7 @@ struct server {
         if (on_apply) on_apply();
     }
     void completed(std::uint64_t tag, failure const& error) {
-        BOOST_REQUIRE(ended.emplace(tag, error.code).second);
+        expect(ended.emplace(tag, error.code).second, "a request completes once");
     }
     void save_snapshot(log_index, bytes_view header) { keep({text(header), state}); }
     void fetch_snapshot(node_id from) { fetch_from = from; }
@@ -151,19 +158,19 @@ struct cluster {
 
     /// Node 1 then leads nodes 1 to 3.
     void bootstrap() {
-        BOOST_REQUIRE(!servers[0].raft->bootstrap(three, ++last_tag, now));
+        expect(!servers[0].raft->bootstrap(three, ++last_tag, now), "the bootstrap begins");
         run();
-        BOOST_REQUIRE(servers[0].has_ended(last_tag));
+        expect(servers[0].has_ended(last_tag), "the bootstrap succeeds");
     }
 
     /// One record for each character.
     void write(std::string_view commands, std::uint64_t at = 1) {
         for (char const& c : commands) {
-            BOOST_REQUIRE((*this)[at].propose({&c, 1}, ++last_tag) == errc::ok);
+            expect((*this)[at].propose({&c, 1}, ++last_tag) == errc::ok, "the write is accepted");
             run(1);
         }
         run(5);
-        BOOST_REQUIRE((*this)[at].has_ended(last_tag));
+        expect((*this)[at].has_ended(last_tag), "the write succeeds");
     }
 
     void compact(std::uint64_t id) {
