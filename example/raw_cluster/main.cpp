@@ -64,8 +64,8 @@ int main() {
     }
 
     node_id cut_off;
-    auto const run_for_a_second = [&] {  // the event loop
-        for (int step = 0; step < 1000; ++step) {
+    auto const run_for_two_seconds = [&] {  // the event loop
+        for (int step = 0; step < 2000; ++step) {
             now += std::chrono::milliseconds{1};
             for (auto const& [to, message] : std::exchange(wire, {}))
                 if (to != cut_off) servers[to.value - 1].raft.receive(message, now);
@@ -77,17 +77,17 @@ int main() {
     };
 
     check(servers[0].raft.bootstrap({quorum}, /*tag=*/1, now));
-    run_for_a_second();
+    run_for_two_seconds();
 
     cut_off = {3};  // nodes 1 and 2 are a quorum
     std::string const command = "hello";
     auto& leader = servers[servers[0].raft.leader().value - 1];
     check(leader.raft.propose(std::as_bytes(std::span{command}), 2, now));
-    run_for_a_second();
+    run_for_two_seconds();
 
     cut_off = {};  // node 3 catches up, and serves a linearizable read
-    run_for_a_second();
+    run_for_two_seconds();
     check(servers[2].raft.read(3, now));
-    run_for_a_second();
+    run_for_two_seconds();
     return servers[2].text == command ? 0 : 1;
 }

@@ -42,6 +42,7 @@ namespace quorate::inline v1 {
 ///     // Appends a record; `durable` reports it later. Keys rise by one, also across restarts.
 ///     void store(std::uint64_t key, bytes_view record);
 ///     // Passes the durable records `first` to `last`, at most 64, to `loaded`, now or later.
+///     // Records that were discarded meanwhile may be left out.
 ///     void load(std::uint64_t first, std::uint64_t last);
 ///     // Executes a committed command. Indexes rise, with gaps.
 ///     void apply(log_index index, bytes_view command);
@@ -113,7 +114,6 @@ public:
     void tick(instant now) {
         if (!protocol_.advance(now) || protocol_.now() < protocol_.raft().deadline()) return;
         protocol_.step([&](auto& raft, auto& out) { raft.tick(protocol_.now(), out); });
-        feed_.retry_compaction();
     }
 
     /// Takes what a peer's `send` has got; any other bytes are safe too. An error is for the
@@ -164,11 +164,12 @@ public:
 
     // ---- requests
 
-    /// Creates a cluster once all its members have answered that they have none. Any or all of the
-    /// voters may call it, at every start. It completes when the cluster has committed an entry, or
-    /// at once if this node already has a cluster. It completes with `wrong_cluster` if the others
-    /// have one without this store; the node then waits to be added or replaced.
-    /// Other errors: configuration_invalid, option_invalid, change_in_progress.
+    /// Creates a cluster, unless this node has one. That takes an election timeout, and then waits
+    /// until all members answer that they have none. Any or all of the voters may call it. It
+    /// completes when this node knows that its cluster has committed an entry.
+    /// Errors, after which the node keeps running: wrong_cluster (the others have one without this
+    /// store), membership_changed (the list is too old to protect a wiped node),
+    /// configuration_invalid, option_invalid, change_in_progress.
     [[nodiscard]] failure bootstrap(raw_membership<Quorum> const& members, std::uint64_t tag,
                                     instant now) {
         if (auto bad = admit(now)) return bad;
@@ -187,7 +188,7 @@ public:
     }
 
     /// A linearizable read, at any member. It completes when the state includes every write that
-    /// had completed before this call. Errors: no_leader, leadership_lost.
+    /// had completed before this call. Errors: no_leader, leadership_lost, queue_full.
     [[nodiscard]] failure read(std::uint64_t tag, instant now) {
         if (auto bad = admit(now)) return bad;
         if (!leader()) return raw::request_error(errc::no_leader);
@@ -195,11 +196,11 @@ public:
         return {};
     }
 
-    /// Changes to any other members and quorum system, at the leader. New members must answer
-    /// within three election timeouts, and catch up before they vote. It completes when the last
-    /// step is committed. Errors: no_leader, not_leader, leader_not_ready, leadership_lost,
-    /// change_in_progress, transfer_in_progress, configuration_invalid, node_not_found,
-    /// wrong_cluster, catch_up_failed, outcome_unknown.
+    /// Changes to any other members and quorum system, at the leader. All new members, and a quorum
+    /// of the new system, must answer within three election timeouts. Members catch up before they
+    /// vote. It completes when the last step is committed. Errors: no_leader, not_leader,
+    /// leader_not_ready, leadership_lost, change_in_progress, transfer_in_progress,
+    /// configuration_invalid, node_not_found, wrong_cluster, catch_up_failed, outcome_unknown.
     [[nodiscard]] failure change_membership(raw_membership<Quorum> const& members,
                                             std::uint64_t tag, instant now) {
         if (auto bad = admit(now)) return bad;
@@ -207,7 +208,8 @@ public:
     }
 
     /// Gives a member's place to the store that answers under its ID now, as is required after it
-    /// has lost its storage. Otherwise like `change_membership`, with the error unknown_node.
+    /// has lost its storage. If that store is the member already, it succeeds without a change.
+    /// Otherwise it is like `change_membership`, with the further error unknown_node.
     [[nodiscard]] failure replace_member(node_id id, std::uint64_t tag, instant now) {
         if (auto bad = admit(now)) return bad;
         if (!id) return raw::request_error(errc::unknown_node);
@@ -253,14 +255,12 @@ public:
         return h.base.at.index;
     }
 
-    /// Reports that a fetch has got this many more bytes. After three election timeouts without
-    /// that, `fetch_snapshot` is called again, and later the leader stops waiting.
-    void snapshot_progress(std::uint64_t bytes, instant now) {
-        if (!protocol_.advance(now)) return;
-        protocol_.step([&](auto& raft, auto&) {
-            if (auto const& in = raft.state().incoming)
-                raft.fetched(in->done + bytes, in->done + bytes, protocol_.now());
-        });
+    /// Reports how many bytes of the snapshot the current fetch has got in all. If they do not rise
+    /// for three election timeouts, `fetch_snapshot` is called again; after ten, the leader stops
+    /// waiting.
+    void snapshot_progress(std::uint64_t total, instant now) {
+        if (protocol_.advance(now))
+            protocol_.step([&](auto& raft, auto&) { raft.fetched(total, total, protocol_.now()); });
     }
 
     /// Reports that a saved or fetched snapshot is durable. Afterwards, the snapshots before

@@ -94,7 +94,7 @@ void step(cluster& c, fuzz::input& in) {
 extern "C" int LLVMFuzzerTestOneInput(std::uint8_t const* data, std::size_t size) {
     fuzz::input in{data, size};
     cluster c{{.cache_bytes_max = 0}};
-    fuzz::require(!c[1].raft->bootstrap(three, 1, c.now), "the bootstrap begins");
+    c.begin_bootstrap(1);
     c.run(in.u8() % 24);
     for (int i = 0; i < 100 && !in.empty(); ++i) step(c, in);
     c.run(4);

@@ -3,6 +3,8 @@
 #ifndef QUORATE_RAW_DISCOVERY_HPP
 #define QUORATE_RAW_DISCOVERY_HPP
 
+#include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <quorate/entropy.hpp>
@@ -21,10 +23,11 @@ namespace quorate::inline v1::raw {
 /// Finds the stores of the nodes that a bootstrap or a membership change names, and then gives the
 /// request to the core (rule: asked-before-admitted).
 ///
-/// A node bootstraps only if each other member has answered twice that it has no cluster and does
-/// not bootstrap. The second round begins after the first has ended, so all were empty at one
-/// moment. A node yields to a rival with a lower ID by answering like that, and forgetting its own
-/// answers. So of two rivals, only one can finish (rule: one-first-configuration).
+/// Before a bootstrap, a node listens for an election timeout whether an older cluster calls it.
+/// Then each other member must answer twice that it has no cluster and does not bootstrap. The
+/// second round begins after the first has ended, so all were empty at one moment. A node yields to
+/// a rival with a lower ID by answering like that, and forgetting its own answers. So of two nodes
+/// that list each other, only one can finish (rule: one-first-configuration).
 template <class Rules>
 class discovery {
 public:
@@ -49,8 +52,9 @@ public:
         for (auto const& m : next_.members) list.number(m.who.id);
         plan_ = codecs::crc32c(0, list.view()) | 1U;
         p.requests().survey = tag;
-        if (is_new) restart(p);
-        else end(p, {});
+        listen_until_ = after(p, next_.members.size() == 1 ? 0 : 1);
+        give_up_at_ = instant::max();
+        restart(p);
         return {};
     }
 
@@ -62,14 +66,17 @@ public:
         if (replaced && !next_.find(replaced))
             return {errc::unknown_node,
                     codecs::concat({"node ", replaced.value, " is not a member; add it instead"})};
-        for (auto& m : next_.members)
+        if (replaced == p.raft().self().id)
+            return {errc::configuration_invalid, "the leader cannot replace itself; check the ID"};
+        previous_ = next_.members;
+        for (auto& m : previous_)
             if (auto const* known = p.raft().configuration()->current.find(m.who.id))
                 if (m.who.id != replaced) m.who = known->who;
         p.requests().survey = tag;
         term_ = p.raft().current_term();
-        give_up_at_ = p.now() + patience_timeouts * p.options().core.election_timeout;
-        ask_at_ = p.now();
-        ++round_;
+        listen_until_ = p.now();
+        give_up_at_ = after(p, change_timeouts);
+        next_round(p);
         return {};
     }
 
@@ -83,12 +90,18 @@ public:
         if (plan_ != 0 && m.plan != 0 && m.plan != plan_)
             return end(p, errc::configuration_invalid, m.from.id,
                        "bootstraps with other members; give all nodes the same list");
-        if (plan_ != 0 && (cluster || m.plan != 0)) return;  // that cluster will call this node
-        if (cluster && cluster != p.envelope().cluster)
-            return end(p, errc::wrong_cluster, m.from.id,
-                       "belongs to another cluster; start it with empty storage");
-        for (auto& member : next_.members)
-            if (member.who == member_id{m.from.id, {}}) member.who = m.from;
+        if (plan_ != 0 && cluster) return wait_for_call(p, m.from.id);
+        if (plan_ != 0 && m.plan != 0) return;
+        for (std::size_t i = 0; i < next_.members.size(); ++i) {
+            auto& who = next_.members[i].who;
+            if (who != member_id{m.from.id, {}}) continue;
+            // A member that stays must answer with its own store.
+            if (plan_ == 0 && previous_[i].who.store && previous_[i].who != m.from) return;
+            if (cluster && cluster != p.envelope().cluster)
+                return end(p, errc::wrong_cluster, m.from.id,
+                           "belongs to another cluster; start it with empty storage");
+            who = m.from;
+        }
     }
 
     /// Node `from` has a cluster, of which this store is not a member.
@@ -105,7 +118,12 @@ public:
     }
 
 private:
-    static constexpr int patience_timeouts = 3;
+    static constexpr int change_timeouts = 3;
+    static constexpr int call_timeouts = 10;
+
+    static instant after(protocol<Rules>& p, int timeouts) {
+        return p.now() + timeouts * p.options().core.election_timeout;
+    }
 
     bool is_bootstrapping(protocol<Rules>& p) const { return plan_ != 0 && !p.envelope().cluster; }
     bool is_asking(protocol<Rules>& p) const {
@@ -153,7 +171,7 @@ private:
         for (auto& m : next_.members)
             if (m.who != p.raft().self()) m.who.store = {};
         ++round_;
-        ask_at_ = p.now();
+        ask_at_ = std::max(p.now(), listen_until_);
         p.wake();
     }
 
@@ -161,22 +179,57 @@ private:
         auto const& raft = p.raft();
         if (!is_asking(p)) {
             ask_at_ = instant::max();
-            if (raft.commit()) end(p, {});
+            if (raft.state().known_commit()) end(p, check_list(raft.configuration()));
             return;
         }
         if (plan_ == 0 && (!p.leads() || term_ != raft.current_term()))
             return end(p, request_error(errc::leadership_lost));
-        node_id missing;
-        for (auto const& m : next_.members) {
-            if (m.who.store) continue;
-            missing = m.who.id;
-            if (ask_at_ <= p.now()) p.send({raft.self(), m.who, raft.start(), round_, plan_});
+        if (ask_at_ <= p.now()) {
+            ask_at_ = p.now() + p.options().core.heartbeat_interval;
+            for (auto const& m : next_.members)
+                if (!m.who.store) p.send({raft.self(), m.who, raft.start(), round_, plan_});
         }
-        if (ask_at_ <= p.now()) ask_at_ = p.now() + p.options().core.heartbeat_interval;
+        auto const missing = awaited();
         if (!missing) return plan_ != 0 ? found_cluster(p) : begin_change(p);
         if (plan_ == 0 && give_up_at_ <= p.now())
             end(p, errc::node_not_found, missing,
-                "does not answer; start it with the same cluster name and policies");
+                "does not answer; start it with the same cluster name and policies, and replace it "
+                "first if it is a member that has lost its storage");
+    }
+
+    /// A node whose answer is still needed; or none. A change needs the new members, and a quorum
+    /// of its voters. Otherwise it could leave a cluster that never has a leader again.
+    node_id awaited() const {
+        auto const has_answered = [&](node_id id) { return bool{next_.find(id)->who.store}; };
+        auto const answers = slots_where(next_.quorum, has_answered);
+        bool const decide = commits(next_.quorum, answers) && elects(next_.quorum, answers);
+        for (std::size_t i = 0; i < next_.members.size(); ++i) {
+            auto const who = next_.members[i].who;
+            bool const is_new = plan_ != 0 || !previous_[i].who.store;
+            if (!who.store && (is_new || (!decide && next_.is_voter(who)))) return who.id;
+        }
+        return {};
+    }
+
+    /// Node `from` has a cluster that may list this store, and would then call it.
+    void wait_for_call(protocol<Rules>& p, node_id from) {
+        give_up_at_ = std::min(give_up_at_, after(p, call_timeouts));
+        if (give_up_at_ <= p.now())
+            end(p, errc::wrong_cluster, from,
+                "has a cluster that does not call this node; if that cluster has never had a "
+                "leader, empty all nodes and bootstrap again");
+    }
+
+    /// If unlisted voters decide alone, the listed nodes could all be empty while the cluster runs
+    /// (rule: one-command-one-cluster).
+    failure check_list(membership::configuration<quorum> const* c) const {
+        if (!c) return {};
+        auto const& q = c->current.quorum;
+        auto const unlisted = slots_where(q, [&](node_id id) { return !next_.find(id); });
+        if (!commits(q, unlisted) && !elects(q, unlisted)) return {};
+        return {errc::membership_changed,
+                "bootstrap: the list is outdated, and could create a second cluster after the loss "
+                "of a disk; list the current voters, or remove the call"};
     }
 
     /// The cluster's UUID and its first entry are in one record, so a crash leaves both or neither.
@@ -190,6 +243,8 @@ private:
     }
 
     [[gnu::cold]] void begin_change(protocol<Rules>& p) {
+        for (std::size_t i = 0; i < previous_.size(); ++i)
+            if (previous_[i].who.store) next_.members[i] = previous_[i];
         failure bad;
         p.step([&](auto& raft, auto& out) { bad = raft.change(next_, p.now(), out); });
         if (!bad) std::swap(p.requests().change, p.requests().survey);
@@ -206,11 +261,12 @@ private:
     }
 
     membership::electorate<quorum> next_;       // a member has no store until it has answered
-    std::vector<membership::member> previous_;  // the answers of a bootstrap's last round
+    std::vector<membership::member> previous_;  // the stores of the last round, or before a change
     std::uint32_t plan_ = 0;                    // see probe; not 0 until a bootstrap completes
     std::uint64_t round_ = 0;
     instant ask_at_ = instant::max();
-    term term_;  // of a change, like give_up_at_
+    instant listen_until_;
+    term term_;  // of a change
     instant give_up_at_;
 };
 

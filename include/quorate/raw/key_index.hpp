@@ -58,6 +58,14 @@ public:
         return found == ranges_.end() ? nullptr : &*found;
     }
 
+    /// The size of the ranges with the entries in (after, upto].
+    std::uint64_t bytes(log_index after, log_index upto) const {
+        std::uint64_t sum = 0;
+        for (auto const& r : ranges_)
+            if (after < std::min(upto, r.last) && r.first <= upto) sum += r.bytes;
+        return sum;
+    }
+
 private:
     std::vector<range> ranges_;  // ascending in index and key
     log_index last_;             // of the log

@@ -36,6 +36,8 @@ struct raw_options {
     std::uint64_t snapshot_bytes = 64U << 20U;
     /// Compaction keeps this many entries before the snapshot, for members that lag a little.
     std::uint64_t retained_entries = 4096;
+    /// A leader keeps the entries after a snapshot that a member fetches, up to about this size.
+    std::uint64_t held_bytes_max = std::uint64_t{4} << 30U;
     /// Allows `bootstrap` with one member, who cannot ask anyone whether the cluster exists. Set
     /// it only for the very first start, or else a wiped disk starts a second cluster.
     bool nobody_else = false;

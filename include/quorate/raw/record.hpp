@@ -47,6 +47,7 @@ struct record_head {
     log_index commit;
     log_index kept;
     std::uint32_t count = 0;
+    std::uint64_t durable_key = 0;  ///< when the record was made
 
     log_index last() const { return kept + count; }
 };
@@ -125,10 +126,21 @@ inline std::uint32_t write_record(writer& out, record_head const& head, hard_sta
     out.number(head.commit);
     out.number(head.kept);
     out.u32(head.count);
+    out.u64(head.durable_key);
     out.u8(state ? 1 : 0);
     if (state) write_state(out, *state);
     for (auto const& run : entries) out.bytes(run.bytes.view());
     return end_frame(out, offset);
+}
+
+inline record_head read_head(reader& in) {
+    return {.key = in.u64(),
+            .previous = in.u32(),
+            .store = in.u64(),
+            .commit = in.number<log_index>(),
+            .kept = in.number<log_index>(),
+            .count = in.u32(),
+            .durable_key = in.u64()};
 }
 
 [[gnu::cold]] inline failure bad_record(std::uint64_t key, char const* problem) {
@@ -148,8 +160,7 @@ inline failure read_record(std::uint64_t key, bytes_view bytes, record& out) {
     if (whole->version != format_version)
         return unknown_format(errc::store_version, "a record", whole->version);
     reader in{whole->body};
-    auto const& head = out.head = {
-        in.u64(), in.u32(), in.u64(), in.number<log_index>(), in.number<log_index>(), in.u32()};
+    auto const& head = out.head = read_head(in);
     auto const has_state = in.u8();
     if (has_state == 1) out.state = read_state(in);
     auto entries = check_run(next(head.kept), head.count, shared_bytes::copy_of(in.rest()));

@@ -89,7 +89,8 @@ public:
     void seal(log_index commit) {
         auto const count = cache().load(next(kept_), ~0U, ~std::uint64_t{0}, runs_);
         assert(kept_ + count == tail_.last());
-        newest_ = {newest_.key + 1, checksum_, state_.self.store.low, commit, kept_, count};
+        auto const store = state_.self.store.low;
+        newest_ = {newest_.key + 1, checksum_, store, commit, kept_, count, durable_key_};
         keys_.add(newest_, staged_bytes_);
         if (has_new_state_) {
             keys_.compact(state_.base.at.index, state_.first_key);

@@ -57,7 +57,7 @@ struct stored_log {
             if (e.header.kind == entry_kind::configuration)
                 outline.append_configuration(e.header.id(), shared_bytes::copy_of(e.payload));
         });
-        keys.add(r.head, bytes.size());
+        keys.add(r.head, r.entries.bytes.size());
         if (r.state) state = std::move(r.state);
         newest = r.head;
         checksum = r.checksum;
@@ -144,6 +144,15 @@ public:
     /// Whether a record matches its checksum. It helps to find the torn end of a file.
     static bool is_intact(bytes_view record) {
         return raw::open_frame(record, raw::frame_type::record).has_value();
+    }
+
+    /// Whether `later` is an intact record that was made after the record `key` was durable. If
+    /// that one is not intact, it is then damaged, and not torn (rule: damage-is-no-torn-tail).
+    static bool proves_durable(bytes_view later, std::uint64_t key) {
+        auto const whole = raw::open_frame(later, raw::frame_type::record);
+        if (!whole) return false;
+        reader in{whole->body};
+        return whole->version != raw::format_version || key <= raw::read_head(in).durable_key;
     }
 
 private:

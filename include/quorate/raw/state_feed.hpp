@@ -27,6 +27,7 @@ public:
     /// A snapshot that is ahead of the log replaces it (rule: installation-is-resumed).
     [[gnu::cold]] state_feed(protocol<Rules>& p, stored_log const& found)
         : applied_{found.applied}, must_restore_{applied_ < found.snapshot.base.at.index} {
+        unsaved_bytes_ = p.log().keys().bytes(found.snapshot.base.at.index, applied_);
         if (p.error() || !found.snapshot.cluster) return;
         if (auto bad = adopt(p, found.snapshot)) p.fail(std::move(bad));
     }
@@ -37,8 +38,6 @@ public:
     log_index missing() const { return missing_; }
     void pause(bool is_paused) { is_paused_ = is_paused; }
     void request_snapshot() { wants_save_ = true; }
-    /// Members that receive a snapshot may have held the last compaction back.
-    void retry_compaction() { may_compact_ = true; }
 
     /// Why this snapshot is of no use here.
     [[gnu::cold]] failure check(protocol<Rules> const& p, snapshot_header const& header) const {
@@ -74,7 +73,7 @@ public:
         });
         snapshot_ = at;
         must_restore_ = must_restore_ || applied_ < p.raft().base().index;
-        may_compact_ = true;
+        compact_at_ = p.now();
         return {};
     }
 
@@ -97,7 +96,7 @@ public:
         if (p.error() || must_restore_) return;
         if (before != applied_) p.step([&](auto& raft, auto&) { raft.applied(applied_); });
         p.log().cache().release(std::min(applied_, p.raft().held_by_all()));
-        if (may_compact_ && snapshot_.index && snapshot_.index <= applied_) compact(p);
+        if (compact_at_ <= p.now() && snapshot_.index <= applied_) compact(p);
     }
 
 private:
@@ -111,7 +110,9 @@ private:
         // deposed leader, which contradicts the state (rule: committed-entries-stay).
         if (!p.log().is_ballot_durable()) return false;
         auto const stable = p.raft().stable_index();
-        if (must_restore_ || (wants_save_ && applied_)) {
+        // The caller could store an older snapshot over the one on which the log relies.
+        bool const may_save = applied_ && snapshot_.index <= applied_;
+        if (must_restore_ || (wants_save_ && may_save)) {
             if (must_restore_ && stable < snapshot_.index) return false;
             if constexpr (!with_snapshots<Io>) p.fail(no_snapshots());
             else if (must_restore_) restore(p, io);
@@ -179,12 +180,16 @@ private:
 
     /// Only `adopt` sets the snapshot, so it is durable (rule: whole-or-no-snapshot).
     [[gnu::cold]] void compact(protocol<Rules>& p) {
-        may_compact_ = false;
         auto const index = snapshot_.index;
         auto const upto = index - std::min(index.value, p.options().retained_entries);
         p.step([&](auto& raft, auto& out) {
             raft.snapshot_taken({snapshot_, {}}, upto, p.now(), out);
+            // A member that receives a snapshot holds the log back (rule: receiving-is-progress).
+            if (p.options().held_bytes_max < p.log().keys().bytes(raft.base().index, upto))
+                raft.leave_slowest(p.now());
         });
+        bool const is_done = upto <= p.raft().base().index;
+        compact_at_ = is_done ? instant::max() : p.now() + p.options().core.heartbeat_interval;
     }
 
     log_index applied_;
@@ -198,7 +203,7 @@ private:
     std::uint64_t unsaved_bytes_ = 0;
     bool is_paused_ = false;
     bool wants_save_ = false;
-    bool may_compact_ = false;
+    instant compact_at_ = instant::max();
 };
 
 }  // namespace quorate::inline v1::raw

@@ -15,12 +15,12 @@ using namespace raw_rig;
 // (rule: one-first-configuration)
 BOOST_AUTO_TEST_CASE(rival_bootstraps_make_one_cluster_at_any_offset) {
     for (std::uint64_t const first : {1U, 2U})
-        for (int offset = 0; offset < 8; ++offset) {
+        for (int const offset : {0, 1, 2, 3, 4, 100, 101, 102, 103, 104, 105}) {
             cluster c;
             BOOST_REQUIRE(!c[first].raft->bootstrap(three, 1, c.now));
             c.run(offset);
             BOOST_REQUIRE(!c[3 - first].raft->bootstrap(three, 1, c.now));
-            c.run(60);
+            c.run(160);
             BOOST_CHECK(c[1].has_ended(1) && c[2].has_ended(1));
             BOOST_CHECK(c[1].raft->status().cluster == c[2].raft->status().cluster);
         }
@@ -28,36 +28,36 @@ BOOST_AUTO_TEST_CASE(rival_bootstraps_make_one_cluster_at_any_offset) {
 
 BOOST_AUTO_TEST_CASE(different_lists_make_no_cluster) {
     cluster c;
-    BOOST_REQUIRE(!c[1].raft->bootstrap(three, 1, c.now));
-    BOOST_REQUIRE(!c[2].raft->bootstrap({majority::of(1, 2)}, 1, c.now));
+    c.begin_bootstrap(1);
+    c.begin_bootstrap(2, {majority::of(1, 2)});
     c.run();
-    BOOST_CHECK(c[1].has_ended(1, errc::configuration_invalid));
-    BOOST_CHECK(c[2].has_ended(1, errc::configuration_invalid));
+    BOOST_CHECK(c[1].has_ended(c.last_tag, errc::configuration_invalid));
+    BOOST_CHECK(c[2].has_ended(c.last_tag, errc::configuration_invalid));
 }
 
 BOOST_AUTO_TEST_CASE(an_old_answer_does_not_prove_that_a_node_is_empty) {
     cluster c;
     c[3].is_cut_off = true;
-    BOOST_REQUIRE(!c[1].raft->bootstrap(three, 1, c.now));
+    c.begin_bootstrap(1);
     c.run();
-    BOOST_REQUIRE(!c[4].raft->bootstrap({majority::of(2, 4)}, 1, c.now));
+    c.begin_bootstrap(4, {majority::of(2, 4)});
     c.run();
     c[3].is_cut_off = false;
     c.run();
-    BOOST_CHECK(c[1].has_ended(1, errc::wrong_cluster));
+    BOOST_CHECK(c[1].has_ended(c.last_tag, errc::wrong_cluster));
 }
 
 // (rule: answer-names-its-request)
 BOOST_AUTO_TEST_CASE(answers_to_an_earlier_start_do_not_count) {
     cluster c;
-    BOOST_REQUIRE(!c[1].raft->bootstrap(three, 1, c.now));
+    c.begin_bootstrap(1);
     c.run(2);
     auto const first_round = c.wire;
     c.run(2);
     auto const second_round = c.wire;
     c[1].start();
     c[2].is_cut_off = c[3].is_cut_off = true;
-    BOOST_REQUIRE(!c[1].raft->bootstrap(three, 1, c.now));
+    c.begin_bootstrap(1);
     for (auto const& answers : {first_round, second_round}) {
         BOOST_REQUIRE(answers.size() == 2 && answers[0].to == 1);
         c.wire = answers;
@@ -108,7 +108,7 @@ BOOST_AUTO_TEST_CASE(nothing_is_sent_before_the_start_and_the_cluster_are_durabl
         return true;
     };
     c[3].syncs = false;
-    BOOST_REQUIRE(!c[1].raft->bootstrap(three, 1, c.now));
+    c.begin_bootstrap(1);
     BOOST_CHECK(is_silent());
     c[3].sync();
     c.run(3);
@@ -169,6 +169,53 @@ BOOST_AUTO_TEST_CASE(a_new_member_must_answer_and_have_no_other_cluster) {
         c[4].is_cut_off = false;
     }
     BOOST_CHECK(c[4].raft->membership() == wanted);
+}
+
+BOOST_AUTO_TEST_CASE(a_change_that_needs_a_wiped_voter_is_refused) {
+    cluster c;
+    c.bootstrap();
+    c[3].wipe();
+    BOOST_REQUIRE(!c[1].raft->change_membership({majority::of(1, 3)}, 1, c.now));
+    c.run(320);
+    BOOST_CHECK(c[1].has_ended(1, errc::node_not_found));
+    BOOST_REQUIRE(!c[1].raft->change_membership({three.quorum, {{4}}}, 2, c.now));
+    c.run();
+    BOOST_CHECK(c[1].has_ended(2));
+}
+
+// (rule: one-command-one-cluster)
+BOOST_AUTO_TEST_CASE(an_outdated_list_is_reported_and_makes_no_second_cluster) {
+    raw_membership<majority> const first{majority::of(1, 2)};
+    cluster c;
+    c.begin_bootstrap(1, first);
+    c.run();
+    BOOST_REQUIRE(!c[1].raft->change_membership({majority::of(1, 3, 4)}, 1, c.now));
+    c.run(60);
+    BOOST_REQUIRE(!c[1].raft->transfer_leadership({3}, 2, c.now));
+    BOOST_REQUIRE(!c[1].raft->bootstrap(first, 3, c.now));
+    c.run();
+    BOOST_CHECK(c[1].has_ended(3, errc::membership_changed));
+    c[1].wipe();
+    c[2].wipe();
+    c[3].is_cut_off = true;
+    c.run(1);
+    BOOST_REQUIRE(!c[1].raft->bootstrap(first, 1, c.now));
+    c.run();
+    c[3].is_cut_off = false;
+    c.run();
+    BOOST_CHECK(c[1].has_ended(1, errc::wrong_cluster));
+}
+
+BOOST_AUTO_TEST_CASE(the_loss_of_the_founder_before_any_entry_is_reported) {
+    cluster c;
+    c.begin_bootstrap(1);
+    for (int i = 0; i < 20 && !c[2].raft->status().cluster; ++i) c.run(1);
+    c[1].wipe();
+    c.wire.clear();
+    c.begin_bootstrap(1);
+    c.begin_bootstrap(2);
+    c.run(1100);
+    BOOST_CHECK(c[1].has_ended(c.last_tag, errc::wrong_cluster) && c[2].ended.empty());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -46,7 +46,7 @@ BOOST_AUTO_TEST_CASE(a_voter_becomes_a_learner) {
     std::uint64_t tag = 0;
     auto const now = [&] { return c.now; };
     auto error = raft.bootstrap({quorate::majority::of(1, 2, 3)}, ++tag, now());
-    c.run();
+    c.run(130);
     // Later, at the leader. Node 4 runs with empty storage.
     error = raft.change_membership({.quorum = quorate::majority::of(1, 2, 4), .learners = {{3}}},
                                    ++tag, now());

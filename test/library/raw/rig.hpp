@@ -156,9 +156,15 @@ struct cluster {
         }
     }
 
+    /// Skips the time for which that node listens first. The request has the tag `last_tag`.
+    void begin_bootstrap(std::uint64_t id, raw_membership<majority> const& members = three) {
+        expect(!(*this)[id].raft->bootstrap(members, last_tag, now), "the bootstrap begins");
+        now += (*this)[id].options.core.election_timeout;
+    }
+
     /// Node 1 then leads nodes 1 to 3.
     void bootstrap() {
-        expect(!servers[0].raft->bootstrap(three, ++last_tag, now), "the bootstrap begins");
+        begin_bootstrap(1);
         run();
         expect(servers[0].has_ended(last_tag), "the bootstrap succeeds");
     }

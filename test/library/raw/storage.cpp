@@ -215,4 +215,58 @@ BOOST_AUTO_TEST_CASE(old_foreign_and_swapped_snapshots_are_refused) {
     BOOST_CHECK(c[1].flush() == errc::store_corrupt);
 }
 
+BOOST_AUTO_TEST_CASE(no_save_is_older_than_a_fetched_snapshot) {
+    cluster c;
+    c.bootstrap();
+    c[3].raft->pause_applying();
+    c.write("abc");
+    c.compact(1);
+    c[3].keep(c[1].snapshot);
+    c[3].raft->resume_applying();
+    c.compact(3);
+    BOOST_TEST(c[3].snapshot.state == "abc");
+}
+
+// (rule: receiving-is-progress)
+BOOST_AUTO_TEST_CASE(a_slow_fetch_holds_the_log_back_only_within_its_bound) {
+    cluster c{{.held_bytes_max = 5000}};
+    c.bootstrap();
+    c[3].is_cut_off = true;
+    c.write("a");
+    c.compact(1);
+    c[3].is_cut_off = false;
+    c.run(50);
+    auto const held = c[1].synced + 1;
+    for (std::uint64_t round = 1; round <= 3; ++round) {
+        c[3].raft->snapshot_progress(round, c.now);
+        c.write(std::string(70, 'x'));
+        c.compact(1);
+        c.run();
+        BOOST_TEST((held + 5 < c[1].obsolete_before) == (round == 3));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(restarts_of_a_durable_state_do_not_postpone_its_snapshot) {
+    cluster c{{.snapshot_bytes = 1000}};
+    c.bootstrap();
+    for (int i = 0; i < 4; ++i) {
+        c.write("0123456789");
+        c[3].start(c[3].raft->status().applied);
+    }
+    BOOST_CHECK(c[3].raft->status().snapshot);
+}
+
+// (rule: damage-is-no-torn-tail)
+BOOST_AUTO_TEST_CASE(a_record_proves_only_what_was_synced_before_it) {
+    cluster c;
+    c.bootstrap();
+    c[3].syncs = false;
+    c.write("abc");
+    auto const last = view(c[3].disk.rbegin()->second);
+    BOOST_CHECK(raw_recovery::is_intact(last) && !raw_recovery::is_intact(last.first(60)));
+    BOOST_CHECK(raw_recovery::proves_durable(last, c[3].synced));
+    BOOST_CHECK(!raw_recovery::proves_durable(last, c[3].synced + 1));
+    BOOST_CHECK(!raw_recovery::proves_durable(last.first(60), 1));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
