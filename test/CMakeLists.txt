@@ -196,6 +196,13 @@ endif()
 
 # The examples, and what the manual shows of them.
 quorate_check(stock_http_optimized 900 LONG "${here}/servers/stock/run" <stock> <quoratectl>)
+if(LINUX)
+    quorate_suite(raw_kit 600 library/raw_kit EXCEPT library/raw_kit/sqlite.cpp)
+endif()
+if(LINUX AND TARGET sqlite)
+    quorate_suite(raw_kit_sqlite 600 LONG library/raw_kit EXCEPT library/raw_kit/files.cpp
+        LINK SQLite::SQLite3)
+endif()
 quorate_check(check_history 60 LONG "${here}/cli/check_history/run" <check_history>)
 quorate_check(inspect 60 "${here}/cli/inspect/run" <inspect>)
 quorate_check(live_counter 300 "${here}/servers/live_counter/run" <live_counter> <quoratectl>)

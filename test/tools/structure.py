@@ -238,7 +238,8 @@ PARTS = {
                 Ban.REAL_TIME: "service/groups/"}),
     "testing": Part(
         "conformance kits", "testing/log_store_suite.hpp",
-        {"testing": Layer("testing/", f"{COMMON} quorums status", "kits")},
+        {"testing": Layer("testing/", f"{COMMON} quorums status", "kits"),
+         "raw_kit": Layer("testing/raw_*.hpp", f"{COMMON} raw testing", "kits")},
         allows={Ban.SLEEP: "testing/clock_suite.hpp", Ban.REAL_TIME: "testing/transport_suite.hpp",
                 Ban.UNORDERED: "testing/linearizability.hpp"}),
     "sim": Part(
