@@ -94,7 +94,8 @@ set(autopilot unit/driver/automatic_start.cpp unit/piloting/decision.cpp unit/pi
 set(catalog unit/cataloging/backup.cpp unit/cataloging/creation.cpp unit/cataloging/decision.cpp
     unit/cataloging/records.cpp unit/cataloging/scheduler.cpp unit/cataloging/seat_planner.cpp
     unit/cataloging/survey.cpp)
-with_bugs_by_group(noticing autopilot catalog nodes parts simulated sockets)
+set(raw library/raw/identity.cpp library/raw/requests.cpp library/raw/storage.cpp)
+with_bugs_by_group(noticing autopilot catalog nodes parts raw simulated sockets)
 target_sources(noticing PRIVATE "${tests}/support/boost_json.cpp" "${tests}/support/preloaded.cpp")
 target_link_libraries(noticing PRIVATE ${CMAKE_DL_LIBS})
 

@@ -113,4 +113,18 @@ BOOST_AUTO_TEST_CASE(a_stop_or_an_exception_ends_all_requests_and_all_output) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(a_snapshot_without_the_callbacks_stops_the_node) {
+    struct without_snapshots {
+        static void send(node_id, bytes_view) {}
+        static void store(std::uint64_t, bytes_view) {}
+        static void load(std::uint64_t, std::uint64_t) {}
+        static void apply(log_index, bytes_view) {}
+        static void completed(std::uint64_t, failure const&) {}
+    } io;
+    cluster c;
+    c.bootstrap();
+    c[1].raft->request_snapshot();
+    BOOST_CHECK(c[1].raft->flush(io).code == errc::option_invalid);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -269,4 +269,32 @@ BOOST_AUTO_TEST_CASE(a_record_proves_only_what_was_synced_before_it) {
     BOOST_CHECK(!raw_recovery::proves_durable(last.first(60), 1));
 }
 
+// (rule: promise-after-durable)
+BOOST_AUTO_TEST_CASE(a_sync_does_not_cover_later_records) {
+    cluster c;
+    c.bootstrap();
+    c[3].is_cut_off = true;
+    c[2].syncs = false;
+    for (std::uint64_t const tag : {1U, 2U}) {
+        c[1].propose("a", tag);
+        c.run(3);
+    }
+    c[2].raft->durable(c[2].synced + 1, c.now);
+    c.run();
+    BOOST_CHECK(c[1].has_ended(1) && !c[1].ended.contains(2));
+}
+
+BOOST_AUTO_TEST_CASE(a_missing_record_is_noticed_even_if_it_has_no_entries) {
+    cluster c;
+    c.bootstrap();
+    c.compact(2);
+    c[2].start();
+    c[2].flush();
+    auto const key = c[2].synced;
+    c.write("a");
+    c[2].disk.erase(key);
+    c[2].start();
+    BOOST_CHECK(c[2].flush() == errc::store_corrupt);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
