@@ -115,8 +115,7 @@ public:
         has_faults_ = false;
         isolated_ = {};
         for (auto& h : hosts_) crash(h);
-        // In several rounds, so that later syncs follow the record that is then damaged.
-        for (int round = 0; round < 3; ++round) expect_progress();
+        expect_progress();
         for (auto& h : hosts_) expect_damage_is_noticed(h);
         return finding_;
     }
@@ -134,9 +133,11 @@ private:
         crash_directory disk{environment.directory()};
         std::optional<Program> program;
         std::multimap<instant, shared_bytes> inbox;
-        durable_state recovered;   ///< at the last start
-        durable_state reported;    ///< by `durable` and `snapshot_saved`
-        durable_state used;        ///< recovered, and then flushed
+        durable_state recovered;  ///< at the last start
+        durable_state reported;   ///< by `durable` and `snapshot_saved`
+        durable_state used;       ///< recovered, and then flushed
+        /// For each record, the key that was durable in the turn before it was stored.
+        std::map<std::uint64_t, std::uint64_t> durable_before;
         bool was_killed = false;   ///< its unsynced writes are still there
         bool has_retried = false;  ///< a failed sync, since the last start
     };
@@ -222,6 +223,8 @@ private:
     }
 
     void turn(host& h) {
+        auto const before = log_of(h).durable_key();
+        auto key = log_of(h).given_key();
         std::string state;
         auto const error = attempt(h, [&] {
             auto& program = *h.program;
@@ -232,6 +235,7 @@ private:
             program.turn();
             state = program.state();
         });
+        while (key < log_of(h).given_key()) h.durable_before[++key] = before;
         auto const durable = durable_of(h);
         if (h.recovered.key < log_of(h).given_key()) h.used = h.recovered;
         if (h.recovered.key < durable.key) h.reported.key = durable.key;
@@ -262,7 +266,7 @@ private:
     }
 
     void expect_progress() {
-        auto const goal = laws_.commit() + 3;
+        auto const goal = laws_.commit() + 10;
         auto const lags = [&](host& h) {
             return !h.program || h.program->node().status().applied < goal;
         };
@@ -276,10 +280,10 @@ private:
                                           "flush, durable, load and fetch_snapshot"}));
     }
 
-    /// The program may refuse to start, repair the record, or empty its storage.
+    /// A later record proves that the damaged one was durable. The program may refuse to start, repair the record, or empty its storage.
     void expect_damage_is_noticed(host& h) {
         if (!finding_.empty()) return;
-        auto const key = h.reported.key - 2;
+        auto const key = h.durable_before[h.reported.key];
         writer head;
         raw::begin_frame(head, raw::frame_type::record);
         head.u64(key);

@@ -125,6 +125,12 @@ private:
         bytes.resize(size);
         return in.ignore().read(bytes.data(), size).good();
     }
+    static bool is_torn(std::istream& rest, std::uint64_t key) {
+        std::string later;
+        for (std::uint64_t other = 0; has != bug::cuts_at_damage && read_frame(rest, other, later);)
+            if (quorate::raw_recovery::proves_durable(view(later), key)) return false;
+        return true;
+    }
     static snapshot read_snapshot(std::string const& directory) {
         std::ifstream in{directory + "/snapshot"};
         snapshot found;
@@ -160,7 +166,7 @@ private:
         std::uint64_t end = 0;
         std::string record;
         for (std::uint64_t key = 0; read_frame(in, key, record); end += frame(key, record).size()) {
-            if (has == bug::cuts_at_damage && !recovered.is_intact(view(record))) break;
+            if (!quorate::raw_recovery::is_intact(view(record)) && is_torn(in, key)) break;
             if (has == bug::forgets_last_record && in.peek() < 0) break;
             recovered.add(key, view(records_[key] = record));
         }
