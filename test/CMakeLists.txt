@@ -180,6 +180,7 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(group_small_states 600 "${here}/servers/groups/small_states.py"
         <group_server>)
 
+    quorate_check(raw_server 300 "${here}/servers/raw_server/run" <raw_server>)
     quorate_check(locks 600 "${here}/servers/locks/run" <locks> <locks_elect> <preloaded>)
     quorate_check(witness 600 "${here}/servers/witness/run"
         <quorate_witness> <stock> <stock_client> <quoratectl> <kv>)
