@@ -202,7 +202,7 @@ if(LINUX)
 endif()
 if(LINUX AND TARGET sqlite)
     quorate_suite(raw_kit_sqlite 600 LONG library/raw_kit EXCEPT library/raw_kit/files.cpp
-        LINK SQLite::SQLite3)
+        library/raw_kit/example.cpp LINK SQLite::SQLite3)
 endif()
 quorate_check(check_history 60 LONG "${here}/cli/check_history/run" <check_history>)
 quorate_check(inspect 60 "${here}/cli/inspect/run" <inspect>)

@@ -63,7 +63,7 @@ private:
         std::size_t sent = 0;  // of `out`
     };
     static constexpr std::size_t connections_max = 500;
-    static constexpr std::size_t message_max = quorate::core_options{}.message_bytes_max + 2048;
+    static constexpr std::size_t message_max = 2U << 20U;
     static constexpr std::size_t output_max = 32U << 20U;
 
     /// Accepted sockets inherit the options. The last two end a connection to a vanished host.
@@ -131,7 +131,7 @@ private:
         c.in.append(buffer, size);
         c.state = size != 0 && c.state == reading ? parsing : closed;
         // A peer answers only with snapshots.
-        if (size != 0 && peers_.contains(id)) replica_.raft.snapshot_progress(size, now());
+        if (peers_.contains(id)) replica_.raft.snapshot_progress(c.in.size(), now());
     }
 
     void write(std::uint64_t id, connection& c) {
