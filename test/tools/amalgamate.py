@@ -38,6 +38,7 @@ IN_PLACE = set(headers_matching("macros/push.hpp macros/pop.hpp"))
 # The macros that enable headers. A header also needs the macros of everything that it includes.
 OPTIONAL = {
     "QUORATE_WITH_SERVE": set(headers_matching("serve.hpp service/process/serve_main.hpp")),
+    "QUORATE_WITH_RAW_NODE": set(parts.headers_of({"raw_kit"})),
     "QUORATE_WITH_CLIENT_ENGINE": set(headers_matching("client_src.hpp")),
 }
 for bundle, (_, enabling_macro, _) in BUNDLES.items():

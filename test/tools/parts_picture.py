@@ -7,8 +7,9 @@ from collections.abc import Iterator
 
 from structure import PART_OF, PARTS, Part, needs_between
 
-WIDTH, TOP, ROW, CELL = 840, 96, 40, 17
+TOP, ROW, CELL = 96, 40, 17
 FOLDERS_X, HEADERS_X, NEEDS_X = 200, 422, 608
+WIDTH = NEEDS_X + CELL * len(PARTS)
 STYLE = """<style>
 text { font: 12px system-ui, sans-serif; fill: #24292f }
 .name { font-size: 14px; font-weight: 600 }

@@ -238,14 +238,19 @@ PARTS = {
                 Ban.REAL_TIME: "service/groups/"}),
     "testing": Part(
         "conformance kits", "testing/log_store_suite.hpp",
-        {"testing": Layer("testing/", f"{COMMON} quorums status", "kits"),
-         "raw_kit": Layer("testing/raw_*.hpp", f"{COMMON} raw testing", "kits")},
+        {"laws": Layer("testing/laws/ testing/finding_list.hpp testing/linearizability.hpp "
+                       "testing/quorum_suite.hpp", "values codecs decisions quorums", "laws"),
+         "testing": Layer("testing/", f"{COMMON} quorums status laws", "kits"),
+         "raw_kit": Layer("testing/raw_*.hpp testing/crash_directory.hpp", "values codecs raw laws",
+                          "raw_kit")},
         allows={Ban.SLEEP: "testing/clock_suite.hpp", Ban.REAL_TIME: "testing/transport_suite.hpp",
                 Ban.UNORDERED: "testing/linearizability.hpp"}),
     "sim": Part(
         "the simulator", "sim/cluster.hpp sim/campaign.hpp",
-        {"sim": Layer("sim/", f"{NODE} {POLICIES} core machines piloting testing", "simulator"),
-         "fleet": Layer("sim/fleet*.hpp", f"{HOST} core machines piloting testing sim", "fleet")},
+        {"sim": Layer("sim/", f"{NODE} {POLICIES} core machines piloting laws testing",
+                      "simulator"),
+         "fleet": Layer("sim/fleet*.hpp", f"{HOST} core machines piloting laws testing sim",
+                        "fleet")},
         allows={Ban.TYPE_ERASURE: "sim/fleet.hpp"}),
 }
 
@@ -265,6 +270,9 @@ BUNDLES = {
     "catalog": Bundle("`catalog`: the directory and the autopilot of hosts"),
     "serve_groups": Bundle("`serve_groups`, the catalog's routes, and the tool's planner",
                            "QUORATE_WITH_SERVE"),
+    "laws": Bundle("checkers of safety, linearizability and quorum systems",
+                   "QUORATE_WITH_TESTING"),
+    "raw_kit": Bundle("the kit for a raw node's storage and loop", "QUORATE_WITH_TESTING"),
     "kits": Bundle("conformance kits for policies and state machines", "QUORATE_WITH_TESTING"),
     "simulator": Bundle("simulated clusters", "QUORATE_WITH_TESTING"),
     "fleet": Bundle("simulated clusters of hosts", "QUORATE_WITH_TESTING"),
