@@ -154,10 +154,10 @@ struct failed {
     node_id id;  ///< this node or host
     std::string_view text;
 };
-/// The node starts with a state machine that was passed to it, but that would be replaced by a
-/// default-constructed one when a snapshot is loaded (snapshottable_machine). Reported once. An
-/// observer without a function for this event receives it as a `notice`.
-/// It also reports that snapshots may lack the log's file policy (doc/own_policies.md).
+/// The state machine or its snapshots are probably set up wrongly. For example, a load would lose
+/// the machine's settings (snapshottable_machine), or its initial state may differ from that of the
+/// others. The text names the remedy. Each cause is reported once, when the node starts or joins.
+/// An observer without a function for this event receives it as a `notice`.
 struct machine_warning : notice {
     node_id id;  ///< this node or host
 };

@@ -21,6 +21,10 @@
 
 namespace quorate::inline v1::machines {
 
+/// With a factory, a member of that name may have another purpose.
+template <class M>
+concept makes_fresh = requires(M const& m) { static_cast<M>(m.fresh()); };
+
 /// Makes a fresh machine from the initial one, to which no command was applied. Only a trivial copy
 /// is used: any other copy constructor may fail to compile, or share state with the original.
 template <class M>
@@ -36,8 +40,7 @@ struct renewal {
         static_assert(is_possible,
                       "state_machine: needs a default constructor or M fresh() const, since a "
                       "snapshot is loaded into a fresh machine; or give the node a factory");
-        constexpr bool returns_machine = requires { static_cast<M>(initial.fresh()); };
-        static_assert(!has_fresh || returns_machine,
+        static_assert(!has_fresh || makes_fresh<M>,
                       "state_machine: fresh must return the machine: M fresh() const");
         if constexpr (has_fresh) return static_cast<M>(initial.fresh());
         else if constexpr (is_copied) return M(initial);

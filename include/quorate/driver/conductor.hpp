@@ -24,6 +24,7 @@
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
+#include <quorate/driver/snapshots/first_snapshot.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/type_record.hpp>
@@ -242,14 +243,15 @@ public:
     // ---- what the disk has done
 
     /// Blocks, where the log is about to be opened. A host chooses the stores of its replicas.
-    void prepare(open_request& request) {
+    [[gnu::cold]] void prepare(open_request& request) {
         if (!is_hosted && identity_.may_bootstrap() && !options_.witness)
-            request.fresh = tagged_store(request.fresh, machine_.hosted(), imports());
+            request.fresh =
+                tagged_store(request.fresh, machine_.hosted(), imports(), initial_.get_or_make());
     }
     /// Blocks, where the log was opened. Compares the types with their record, loads the newest
     /// snapshot that the log reaches, and checks that this program can decode the log's commands.
     template <class Record>
-    void check_store(disk_answer& a, Record& types) {
+    [[gnu::cold]] void check_store(disk_answer& a, Record& types) {
         a.unusable = identity_.check_role(a.log.identity, options_.witness);
         if (a.unusable) return;
         a.unusable = guarded("the file policy", [&] { return types.open(a.log.identity.store); });
@@ -260,8 +262,10 @@ public:
         // A host starts thousands of replicas, and gives each database a new directory.
         bool const is_examined = !is_hosted || (!a.log.last && machine_.traits().state);
         if (is_examined && !snapshots_.restored_index() && !a.log.base.index)
-            a.unusable = examine_initial_state(machine_.hosted(), a.log, imports(),
-                                               options_.replace_data, initial_.get_or_make());
+            a.unusable = examine_initial_state(machine_.hosted(), a.log,
+                                               {imports(), options_.replace_data, is_hosted},
+                                               initial_.get_or_make());
+        else initial_.reset();
         // Commands that need not be applied again are checked only if there is no record.
         auto const applied = std::max(a.log.base.index, snapshots_.restored_index());
         auto bad = guarded("the log store", [&] {
@@ -295,12 +299,14 @@ public:
     }
     /// The store's binding to its cluster is durable.
     void on_bound() {
-        if constexpr (!is_hosted)
-            if (life_.at() == stage::bootstrapping && imports()) return begin_import();
-        advance(event::bound);
+        bool const is_importer = !is_hosted && life_.at() == stage::bootstrapping && imports();
+        advance(is_importer ? event::bound_to_import : event::bound);
     }
-    /// The snapshot with which the cluster begins is durable.
-    void on_imported() { advance(event::bound); }
+    /// A job of the lane `save` has ended.
+    void on_save_job() {
+        if constexpr (!is_hosted)
+            if (life_.at() == stage::importing && importer().end_job()) advance(event::imported);
+    }
     void on_closed() { advance(event::closed); }
 
     // ---- in each batch
@@ -442,7 +448,7 @@ private:
         complete(op, ec, start_report{start_kind::opened, std::move(text)});
     }
 
-    void warn(char const* text) {
+    [[gnu::cold]] void warn(char const* text) {
         if (text) says_.tell(events::machine_warning{{text}, options_.id});
     }
     /// Returns false and stops the node if this is a failure.
@@ -477,7 +483,7 @@ private:
     }
     /// False if the parcel brings the first entry, and the machine must not get it.
     /// That entry names the founder's cluster, also after a recovery.
-    bool accepts(parcel const& p) {
+    [[gnu::cold]] bool accepts(parcel const& p) {
         if (pump_.raft()->last_index()) initial_.reset();
         if (!initial_ || p.entries.empty()) return true;
         failure bad;
@@ -487,28 +493,26 @@ private:
         });
         return passes(std::move(bad));
     }
-    [[gnu::cold]] void begin_import() {
+    first_snapshot<Policies, network_type> importer() { return {pump_, machine_, snapshots_}; }
+    [[gnu::cold]] void save_import() {
         auto const first = *identity_.first_configuration(pump_.now());
         if (!passes(initial_->check_import(machine_.traits(), first.era.level,
                                            bool{options_.import_from})))
             return;
         inform("saving the state machine's data as the cluster's first snapshot");
-        snapshots_.begin_import(pump_.raft()->first_entry(first),
-                                core::payload_of<rules_of<Policies>>(first), identity_.cluster());
+        importer().save(first, identity_.cluster());
     }
     [[gnu::cold]] void write_configuration() {
-        auto const cluster = identity_.cluster();
-        if (!is_hosted && imports()) {
-            snapshots_.bootstrap_from_import();
-        } else {
-            if (initial_ && !passes(initial_->check_replay(cluster))) return;
-            if (initial_) warn(initial_->warning(cluster, true));
-            pump_.step([&](auto& raft, auto& effects) {
-                auto const now = pump_.now();
-                raft.bootstrap(*identity_.first_configuration(now), now, effects);
-            });
-        }
-        inform("bootstrapped cluster " + to_text(cluster) + identity_.without_vote());
+        if (initial_ && !passes(initial_->check_replay(identity_.cluster()))) return;
+        if (initial_) warn(initial_->warning(identity_.cluster(), true));
+        pump_.step([&](auto& raft, auto& effects) {
+            auto const now = pump_.now();
+            raft.bootstrap(*identity_.first_configuration(now), now, effects);
+        });
+        report_bootstrap();
+    }
+    [[gnu::cold]] void report_bootstrap() {
+        inform("bootstrapped cluster " + to_text(identity_.cluster()) + identity_.without_vote());
     }
 
     // ---- the lifecycle, and what it says must be done
@@ -538,6 +542,12 @@ private:
             case action::listen: return listen();
             case action::introduce: return introduce();
             case action::write_configuration: return write_configuration();
+            case action::save_import:
+                if constexpr (!is_hosted) save_import();
+                return;
+            case action::adopt_import:
+                if constexpr (!is_hosted) importer().adopt();
+                return report_bootstrap();
             case action::take_part: return take_part();
             case action::hand_over:
                 waiters_.stamp_before_stop(pump_);
@@ -601,7 +611,7 @@ private:
     }
     /// Whether this node stands still until other nodes do something.
     bool waits() const {
-        if (snapshots_.is_importing()) return false;
+        if (life_.at() == stage::importing) return false;
         if (life_.at() != stage::running) return life_.state() == run_state::waiting;
         auto const& raft = *pump_.raft();
         return raft.leader() ? raft.waits_for_lease() : !raft.is_removed();
@@ -680,7 +690,7 @@ private:
     call_waiters calls_;
     command_preview preview_;                 ///< belongs to the disk while the store opens
     core::on_demand<failure> scan_failure_;   ///< from `check_store`
-    core::on_demand<initial_state> initial_;  ///< from `check_store` until the log has an entry
+    core::on_demand<initial_state> initial_;  ///< from the opening until the log has an entry
     waiting_news waiting_;
     core::on_demand<pilot_state> pilot_;
 };

@@ -65,20 +65,25 @@ private:
 struct initial_state {
     /// It certainly has data, to which no log may be applied.
     bool has_data = false;
-    bool is_empty = false;  ///< it certainly has only its program's defaults
+    bool is_empty = false;  ///< whatever it saves is no data
     bool may_be_replaced = false;
+    bool awaits_import = false;  ///< by its own options
     /// The program may give all nodes the same state. Nothing if that cannot be checked.
     std::optional<state_summary> summary{};
 
     /// Whether the node may join this cluster, which is none if it is not known yet.
     [[gnu::cold]] failure check_joining(cluster_id cluster) const {
         auto const first = founders(cluster);
-        if (may_be_replaced || !(has_data || (first && has_more_than(*first)))) return {};
+        // Only without an import can a state be that of all members, or a node's own settings.
+        bool const may_lose_data = awaits_import || first == state_tag::imported()
+                                       ? !is_empty && own().width != 0
+                                       : first && has_more_than(*first);
+        if (may_be_replaced || !(has_data || may_lose_data)) return {};
         return {errc::store_foreign,
                 "this node's state machine is not empty, and joining a cluster would erase its "
                 "data; to keep it, start a new cluster with import_from (--import-from) set to "
-                "this node; to give it up, set replace_data (--replace-data); if it has none, let "
-                "its has_data say so"};
+                "this node; to give it up, set replace_data (--replace-data); if it has only "
+                "defaults, let its bool has_data() const say so"};
     }
     /// Whether this cluster's log may be applied from its first entry.
     [[gnu::cold]] failure check_replay(cluster_id cluster) const {
@@ -98,21 +103,26 @@ struct initial_state {
     /// Whether a cluster of this level may begin with this state. `is_named`: by `import_from`.
     [[gnu::cold]] failure check_import(machine_traits const& machine, std::uint32_t level,
                                        bool is_named) const {
-        if (!has_data && (is_named || may_be_replaced))
+        if (!has_data && is_named)
             return {errc::option_invalid,
                     "import_from: this node has no data, and could erase that of the others; name "
                     "the node that has the data, or start an empty cluster without import_from and "
-                    "replace_data"};
+                    "replace_data; if it does have data, let its bool has_data() const say so"};
+        if (!has_data && may_be_replaced)
+            return {errc::option_invalid,
+                    "replace_data: this node would begin the cluster without data, and could erase "
+                    "that of the others; bootstrap the node that has the data, or start an empty "
+                    "cluster without replace_data"};
         if (!machine.has_markers || levels::covers(level, machine.commands.level)) return {};
         return {errc::wrong_policies,
-                "import_from: a first member runs an older program, which would drop fields of "
+                "bootstrap: a first member runs an older program, which would drop fields of "
                 "the data; run the same program on all of them"};
     }
     /// What is probably wrong, or null. `is_new`: the node is only now joining or founding it.
     char const* warning(cluster_id cluster, bool is_new) const {
         auto const first = founders(cluster);
-        bool const is_known = first && *first != state_tag::imported();
-        if (is_known ? *first == own() : !is_new || !has_more_than({})) return nullptr;
+        if (has_data || first == state_tag::imported()) return nullptr;  // it will be replaced
+        if (first ? *first == own() : !is_new || !has_more_than({})) return nullptr;
         return "this node's initial state may differ from that of the other members, and is not "
                "replicated; give all members the same one, or see import_from in "
                "doc/existing_programs.md";

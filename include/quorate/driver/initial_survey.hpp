@@ -12,36 +12,51 @@
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
-/// Asks a state machine for what `initial_state` decides by. Both calls block.
+/// Asks a state machine for what `initial_state` decides by. Both calls block, and together they
+/// save the machine at most once.
 namespace quorate::inline v1::driver {
 
-/// The UUID for the store of a node that may found a cluster.
+struct survey_options {
+    bool imports = false;  ///< the cluster begins with a snapshot
+    bool replace_data = false;
+    bool is_hosted = false;
+};
+
+/// The UUID for the store of a node that may found a cluster. A log store needs it before it
+/// reports whether it exists.
 [[gnu::cold]] inline incarnation tagged_store(incarnation random, hosted_machine& machine,
-                                              bool imports) {
+                                              bool imports, initial_state& out) {
     if (imports) return state_tag::imported().in_store(random, machine.traits().own_version);
     if (machine.open(random) || machine.position().at.index) return random;
-    auto const summary = machine.summary();
+    auto& summary = out.summary;
+    if (!summary) summary = machine.summary();
     return summary ? state_tag::of(*summary).in_store(random, summary->version) : random;
 }
 
-/// Examines a machine that has no state of this log. `imports`: its cluster begins with a snapshot.
+/// Examines a machine that has no state of this log.
 [[gnu::cold]] inline failure examine_initial_state(hosted_machine& machine,
-                                                   recovered_log const& log, bool imports,
-                                                   bool replace_data, initial_state& out) {
+                                                   recovered_log const& log, survey_options options,
+                                                   initial_state& out) {
     bool const was_member = log.joined == in_repair;
-    auto const& found = machine.position();
-    out.may_be_replaced = replace_data || was_member;
+    auto const& position = machine.position();
+    out.may_be_replaced = options.replace_data || was_member;
+    out.awaits_import = options.imports && !log.last && !was_member;
     // Even without rows, the database of another log has its sessions and its time.
-    out.has_data = found.at.index && found.store != log.identity.store;
+    out.has_data = position.at.index && position.store != log.identity.store;
     if (out.has_data) return {};
-    auto const& traits = machine.traits();
-    if (traits.loads_in_place || (imports && !log.last && !was_member)) {
-        if (auto bad = machine.find_data(out.has_data); bad || out.has_data) return bad;
-        out.is_empty = true;
-    } else if (bool has_data = true; traits.state && !machine.find_data(has_data)) {
-        out.is_empty = !has_data;
+    auto found = data_presence::unknown;
+    bool const must_know = machine.traits().loads_in_place || out.awaits_import;
+    if (must_know) {
+        auto bad = machine.find_data(out.summary, true, found);
+        out.has_data = found == data_presence::certain;
+        if (bad || out.has_data) return bad;
     }
-    out.summary = machine.summary();
+    if (!out.summary) out.summary = machine.summary();
+    if (!must_know && out.summary)
+        static_cast<void>(machine.find_data(out.summary, options.is_hosted, found));
+    // A host can only warn, and would do so about the same defaults for each of its groups.
+    out.is_empty =
+        options.is_hosted ? found != data_presence::certain : found == data_presence::none;
     return {};
 }
 

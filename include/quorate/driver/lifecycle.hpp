@@ -18,6 +18,7 @@ enum class stage : std::uint8_t {
     opening,        ///< the store is being opened
     meeting,        ///< a bootstrapping node listens until it has met all first members
     bootstrapping,  ///< then it binds its store to the cluster that it begins
+    importing,      ///< then it may save its machine as that cluster's first snapshot
     unnamed,        ///< a joiner listens until a cluster names it
     joining,        ///< a cluster has named it, and its store is being bound to that cluster
     running,
@@ -35,6 +36,8 @@ enum class event : std::uint8_t {
     not_opened,           ///< it could not be opened
     named,                ///< a member of a cluster has sent a message to this very store
     bound,                ///< the store's binding to its cluster is durable
+    bound_to_import,      ///< the same, and that cluster begins with the data of this node
+    imported,             ///< the first snapshot is durable
     gives_way,            ///< another node bootstraps the same cluster, and goes first
     met_all,              ///< the stores of all first members are known
     must_end_as_leader,   ///< `async_stop` was called, and this node leads
@@ -50,6 +53,8 @@ enum class action : std::uint8_t {
     listen,               ///< and complete the start
     introduce,            ///< this node bootstraps no more, and says so
     write_configuration,  ///< the first one of the cluster
+    save_import,          ///< the first snapshot, which has that configuration
+    adopt_import,         ///< the log begins after that snapshot
     take_part,            ///< in the cluster that the store is bound to now
     hand_over,
     end_operations,  ///< all that callers wait for, and all connections
@@ -85,7 +90,10 @@ inline constexpr transition transitions[] = {
     {meeting, met_all, bootstrapping, {bind_store}},
     {meeting, must_end, closing, {end_operations, close_store}},
     {bootstrapping, bound, running, {take_part, write_configuration}},
+    {bootstrapping, bound_to_import, importing, {save_import}},
     {bootstrapping, must_end, closing, {end_operations, close_store}},
+    {importing, imported, running, {take_part, adopt_import}},
+    {importing, must_end, closing, {end_operations, close_store}},
 
     {unnamed, named, joining, {bind_store}},
     {unnamed, must_end, closing, {end_operations, close_store}},
@@ -127,6 +135,7 @@ public:
             case stage::opening: return run_state::starting;
             case stage::meeting:
             case stage::bootstrapping:
+            case stage::importing:
             case stage::unnamed:
             case stage::joining: return run_state::waiting;
             case stage::running:

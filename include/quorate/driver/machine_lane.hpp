@@ -147,7 +147,6 @@ public:
     /// No turn begins either while the machine does not have the state of the log: before its data
     /// is imported or replaced, and after `replace` if it loads in place.
     void await_state(bool must) { awaits_state_ = must; }
-    bool awaits_state() const { return awaits_state_; }
 
     /// After `run`: the end of a deferred `apply` that is still to come, or null.
     machines::apply_signal* pending_apply() const { return turn_.pending.get(); }

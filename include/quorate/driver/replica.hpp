@@ -260,7 +260,7 @@ public:
         else if (which != lane::machine) snapshots_.end(which);
         else if (machine_.is_suspended()) is_suspended_ = true;
         else end_turn();
-        if (snapshots_.has_imported()) conductor_.on_imported();
+        if (which == lane::save) conductor_.on_save_job();
     }
     /// Whether the disk's job on a host also destroys the state machine. Callers may keep a stopped
     /// node, while the host opens or deletes its database (rule: databases-follow-replicas).

@@ -131,10 +131,11 @@ struct node_options {
     /// with not_leader. A store keeps the role with which it was created: with the other value
     /// here, the start fails with store_foreign. `async_bootstrap` checks its list, and then joins.
     bool witness = false;
-    /// A new cluster begins with the data in this node's state machine (doc/existing_programs.md).
-    /// Give all nodes the same value at every start. That node must be a first voter that is no
-    /// witness, and only it bootstraps: at the others `async_bootstrap` joins. A node that already
-    /// has a log ignores it. None: all machines must begin with the same state.
+    /// Names the node whose state machine has the data with which a new cluster begins
+    /// (doc/existing_programs.md). Give all nodes the same value at every start. The named node
+    /// must be a first voter that is no witness, and only it bootstraps: at the others
+    /// `async_bootstrap` joins. A node that already has a log ignores it. None: all machines must
+    /// begin with the same state.
     node_id import_from{};
     /// The cluster's state may replace data that this node's machine has before it joins, also a
     /// database from another log. Otherwise such a node stops with store_foreign.

@@ -10,6 +10,7 @@
 #include <quorate/driver/initial_state.hpp>
 #include <quorate/node.hpp>
 #include <quorate/since.hpp>
+#include <tuple>
 #include <variant>
 #include <vector>
 #include "embedded_cluster.hpp"
@@ -56,6 +57,52 @@ struct bank : embedded_cluster<accounts> {
 
     std::vector<int> rows;
     bool consents = false;
+};
+
+/// Every instance reads the rows of its server, as if from a file.
+struct self_loading {
+    using command = int;
+    using result = std::int64_t;
+    result apply(command account) { return ++balance[account]; }
+
+    static inline int rows_on_disk = 0;
+    std::map<int, std::int64_t> balance = with_rows(rows_on_disk).balance;
+};
+struct reloading : self_loading {
+    static reloading fresh() { return {}; }
+    void save(quorate::writer& out) const {
+        ++saves;
+        out(balance);
+    }
+    void load(quorate::reader& in) { in(balance); }
+
+    static inline int saves = 0;
+};
+struct with_defaults : self_loading {
+    bool has_data() const { return balance.contains(-1); }
+    void save(quorate::writer& out) const { out(balance); }
+    void load(quorate::reader& in) { in(balance); }
+};
+using loading_machines = std::tuple<self_loading, reloading>;
+
+/// Nodes 1 and 2 form a cluster. If it imports, node 1 has one row.
+template <class Machine>
+struct loading_bank : embedded_cluster<Machine> {
+    loading_bank(bool imports, int rows_of_joiner, bool joiner_has_option)
+        : embedded_cluster<Machine>{[imports](std::uint64_t id) {
+              Machine m;
+              if (imports && id == 1) m.apply(-1);
+              return m;
+          }} {
+        this->configure = [=](auto& o) {
+            if (o.id.value == 3 ? joiner_has_option : imports) o.import_from = {1};
+        };
+        for (std::uint64_t const id : {1U, 2U, 3U}) {
+            self_loading::rows_on_disk = id == 3 ? rows_of_joiner : 0;
+            this->launch(id);
+            this->settle();
+        }
+    }
 };
 
 }  // namespace
@@ -159,6 +206,26 @@ BOOST_AUTO_TEST_CASE(data_from_a_factory_needs_consent_too) {
     joiner.async_join(started.handler());
     c.settle();
     BOOST_TEST(started.ec == errc::store_foreign);
+}
+
+BOOST_AUTO_TEST_CASE_TEMPLATE(data_that_every_instance_loads_needs_consent, M, loading_machines) {
+    BOOST_TEST(loading_bank<M>(false, 100, false).stops_with(3, "would erase its data"));
+    for (bool const has_option : {false, true})
+        for (int const rows : {1, 100})
+            BOOST_TEST(
+                loading_bank<M>(true, rows, has_option).stops_with(3, "would erase its data"));
+}
+
+BOOST_AUTO_TEST_CASE(defaults_need_no_consent_if_has_data_says_so) {
+    for (bool const has_option : {false, true})
+        BOOST_TEST(loading_bank<with_defaults>(true, 100, has_option).has_caught_up(3));
+}
+
+BOOST_AUTO_TEST_CASE(each_node_saves_its_initial_state_once) {
+    reloading::saves = 0;
+    loading_bank<reloading> c{false, 1, false};
+    BOOST_TEST(c.has_caught_up(3));
+    BOOST_TEST(reloading::saves == 3);
 }
 
 BOOST_AUTO_TEST_CASE(a_small_difference_is_a_warning) {

@@ -206,6 +206,10 @@ BOOST_AUTO_TEST_CASE(the_databases_of_another_cluster_need_consent_and_an_import
     c.launch(3);
     BOOST_TEST(c.stops_with(3, "replace_data"));
 
+    c.configure = [](auto& o) { o.replace_data = true; };
+    c.launch_all();
+    BOOST_TEST(c.stops_with(1, "replace_data: this node would begin"));
+
     std::uint64_t importer = 1;
     c.configure = [&](auto& o) { o.import_from = {importer}, o.replace_data = o.id.value != 1; };
     c.launch_all();

@@ -21,9 +21,10 @@ using driver::stage;
 
 namespace {
 
-std::vector<stage> const stages{
-    stage::idle,    stage::opening, stage::bootstrapping, stage::meeting, stage::unnamed,
-    stage::joining, stage::running, stage::handing_over,  stage::closing, stage::stopped};
+std::vector<stage> const stages{stage::idle,      stage::opening, stage::bootstrapping,
+                                stage::importing, stage::meeting, stage::unnamed,
+                                stage::joining,   stage::running, stage::handing_over,
+                                stage::closing,   stage::stopped};
 std::vector<event> const events{event::start,
                                 event::opened_as_member,
                                 event::opened_to_bootstrap,
@@ -32,6 +33,8 @@ std::vector<event> const events{event::start,
                                 event::not_opened,
                                 event::named,
                                 event::bound,
+                                event::bound_to_import,
+                                event::imported,
                                 event::gives_way,
                                 event::met_all,
                                 event::must_end_as_leader,
@@ -115,11 +118,14 @@ BOOST_AUTO_TEST_CASE(nobody_takes_part_before_the_binding_is_durable) {
     for (auto const& way : all_ways()) {
         walk const w{way};
         bool const bound = std::ranges::find(way, event::bound) != way.end();
-        if (w.count(action::take_part) != 0) BOOST_TEST(bound);
+        bool const imported = std::ranges::count(way, event::bound_to_import) != 0 &&
+                              std::ranges::count(way, event::imported) != 0;
+        if (w.count(action::take_part) != 0) BOOST_TEST((bound || imported));
+        BOOST_TEST((w.count(action::adopt_import) == 1) == imported);
         if (w.count(action::bind_store) != 0 && w.count(action::write_configuration) != 0)
             BOOST_TEST(bound);
         BOOST_TEST(w.count(action::listen) <= 1);
-        BOOST_TEST(w.count(action::write_configuration) <= 1);
+        BOOST_TEST(w.count(action::write_configuration) + w.count(action::save_import) <= 1);
     }
 }
 

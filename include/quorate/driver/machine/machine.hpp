@@ -87,11 +87,13 @@ public:
     }
     /// Nothing for a machine whose store the program may be using on another thread, and for the
     /// simulator's.
-    std::optional<state_summary> summary() {
+    [[gnu::cold]] std::optional<state_summary> summary() {
         if constexpr (machines::may_share_state<own> || machines::embeds_machine<own>) return {};
         else return driver::summary_of(machines::unwrapped(at_work_.machine()));
     }
-    bool has_data() { return driver::holds_data(machines::unwrapped(at_work_.machine())); }
+    data_presence find_data(std::optional<state_summary>& summary, bool may_compare) {
+        return driver::find_data(machines::unwrapped(at_work_.machine()), summary, may_compare);
+    }
     std::uint64_t state_digest() {
         if constexpr (machines::has_state_digest<own>)
             return machines::unwrapped(at_work_.machine()).state_digest();
@@ -128,8 +130,9 @@ public:
     }
     /// Loads into a temporary machine. It may run beside all other calls. Fails with
     /// `cancelled` if the factory throws, which says nothing about the snapshot.
+    /// Precondition: it does not load in place.
     failure try_load(reader& in, std::uint32_t version) {
-        if (is_in_place) return {errc::cancelled, {}};
+        assert(!is_in_place);
         std::unique_ptr<Machine> fresh;
         if (auto f = call_machine([] { return "was constructed"; }, [&] { fresh = make(); }))
             return {errc::cancelled, std::move(f.text)};
@@ -247,7 +250,8 @@ public:
             .use_level = [](void*, std::uint32_t) {},
             .sync_commits = nullptr,
             .summary = [](void*) { return std::optional<state_summary>{}; },
-            .has_data = [](void*) { return false; },
+            .find_data = [](void*, std::optional<state_summary>&,
+                            bool) { return data_presence::none; },
             .state_digest = nullptr};
         call_ = &table;
         loses_settings_ = false;
@@ -275,21 +279,24 @@ public:
     machine_position const& position() const { return position_; }
     std::uint64_t payload_bytes() const { return payload_bytes_; }
     /// Nothing if it is unknown, also because `save` throws.
-    std::optional<state_summary> summary() {
+    [[gnu::cold]] std::optional<state_summary> summary() {
         std::optional<state_summary> found;
         static_cast<void>(
             call_machine([] { return ""; }, [&] { found = call_->summary(room_.get()); }));
         return found;
     }
-    failure find_data(bool& has_data) {
+    /// See driver::find_data.
+    [[gnu::cold]] failure find_data(std::optional<state_summary>& own, bool may_compare,
+                                    data_presence& found) {
         return call_machine([] { return "was examined for existing data"; },
-                            [&] { has_data = call_->has_data(room_.get()); });
+                            [&] { found = call_->find_data(room_.get(), own, may_compare); });
     }
     /// Refuses a machine for the tool `call` if that could overwrite a real store.
     failure check_is_scratch(char const* call) {
-        bool has_data = false;
-        auto bad = traits().loads_in_place ? find_data(has_data) : failure{};
-        if (bad || !has_data) return bad;
+        std::optional<state_summary> own;
+        auto found = data_presence::none;
+        auto bad = traits().loads_in_place ? find_data(own, false, found) : failure{};
+        if (bad || found == data_presence::none) return bad;
         return {errc::option_invalid,
                 codecs::concat({call,
                                 ": the state machine loads in place, and its store has data; give "
@@ -369,7 +376,7 @@ private:
         void (*use_level)(void*, std::uint32_t);
         std::uint64_t (*sync_commits)(void*);
         std::optional<state_summary> (*summary)(void*);
-        bool (*has_data)(void*);
+        data_presence (*find_data)(void*, std::optional<state_summary>&, bool);
         std::uint64_t (*state_digest)(void*);
     };
     hosted_machine(void* room, functions const& table)
@@ -411,7 +418,10 @@ private:
                             std::uint32_t level) { static_cast<room*>(r)->use_level(level); },
             .sync_commits = room::sync_function(),
             .summary = [](void* r) { return static_cast<room*>(r)->summary(); },
-            .has_data = [](void* r) { return static_cast<room*>(r)->has_data(); },
+            .find_data =
+                [](void* r, std::optional<state_summary>& own, bool may_compare) {
+                    return static_cast<room*>(r)->find_data(own, may_compare);
+                },
             .state_digest = [](void* r) { return static_cast<room*>(r)->state_digest(); }};
         return hosted_machine{new room{std::move(machine), std::move(factory), loses_settings},
                               table};

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/machines/markers.hpp>
@@ -53,22 +54,34 @@ state_summary summary_of([[maybe_unused]] M const& machine) {
     return summary;
 }
 
-/// Whether it holds something that an empty machine would not. A factory cannot provide that one,
-/// because it may load the very data.
+/// Whether a machine has data before its first command.
+enum class data_presence : std::uint8_t {
+    none,     ///< its `has_data` says so, or it saves only zeros
+    unknown,  ///< it may have only defaults, but an initializer or `fresh` can also load data
+    certain,
+};
+
+/// `own` is the machine's summary, which is computed only if it is missing and needed.
+/// `may_compare`: a second machine may be constructed. Throws what the machine throws.
 template <class M>
-bool holds_data(M const& machine) {
-    constexpr bool has_fresh = requires { requires std::same_as<decltype(machine.fresh()), M>; };
-    constexpr bool has_defaults = std::default_initializable<M> && machines::saves_fields<M>;
+[[gnu::cold]] data_presence find_data(M const& machine,
+                                      [[maybe_unused]] std::optional<state_summary>& own,
+                                      [[maybe_unused]] bool may_compare) {
     if constexpr (requires {
                       { machine.has_data() } -> std::convertible_to<bool>;
-                  })
-        return machine.has_data();
-    else if constexpr (has_fresh && !in_place_machine<M>)
-        return driver::summary_of(machine) !=
-               driver::summary_of(*std::unique_ptr<M>{new M(machine.fresh())});
-    else if constexpr (has_defaults)
-        return driver::summary_of(machine) != driver::summary_of(*std::make_unique<M>());
-    else return driver::summary_of(machine).bytes != 0;
+                  }) {
+        return machine.has_data() ? data_presence::certain : data_presence::none;
+    } else {
+        if (!own) own = driver::summary_of(machine);
+        if (own->bytes == 0) return data_presence::none;
+        if (!may_compare) return data_presence::unknown;
+        state_summary defaults;
+        if constexpr (machines::makes_fresh<M> && !in_place_machine<M>)
+            defaults = driver::summary_of(*std::unique_ptr<M>{new M(machine.fresh())});
+        else if constexpr (std::default_initializable<M> && machines::saves_fields<M>)
+            defaults = driver::summary_of(*std::make_unique<M>());
+        return *own == defaults ? data_presence::unknown : data_presence::certain;
+    }
 }
 
 }  // namespace quorate::inline v1::driver

@@ -23,6 +23,7 @@
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/early_compaction.hpp>
+#include <quorate/driver/snapshots/in_place_load.hpp>
 #include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
 #include <quorate/driver/snapshots/snapshot_receiver.hpp>
@@ -61,7 +62,7 @@ template <class Policies, class Network>
 class snapshots {
     using pump_type = pump<Policies, Network>;
     using announcer_type = announcer<typename Policies::observer>;
-    /// The engine of a host has no code for imports and for loads in place.
+    /// The engine of a host has no code for loads in place.
     static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
 
 public:
@@ -113,7 +114,7 @@ public:
     }
 
     /// After the core has started (rule: installation-is-resumed).
-    void resume_installation() {
+    [[gnu::cold]] void resume_installation() {
         auto const& what = shelf_.interrupted();
         if (!what.at.index) return;
         auto const& head = shelf_.interrupted_head();
@@ -121,7 +122,7 @@ public:
         auto there = decode_configurations<rules_of<Policies>>(head.base.configurations, bad);
         if (bad) return pump_.fail(std::move(bad));
         machine_.start_at(what.at.index, {there.back().value.era, head.payload_bytes});
-        schedule_.begin(what, {});
+        start_from(what);
         pump_.step([&](auto& core, auto& effects) {
             core.resume_installation(what, std::move(there), effects);
         });
@@ -133,38 +134,25 @@ public:
                machine_.past().era.level != 0;
     }
 
-    // ---- a new cluster's first snapshot (rule: imports-precede-the-log)
-
-    /// Saves the machine as the state after the first entry, which has this configuration.
-    [[gnu::cold]] void begin_import(log_id first, shared_bytes const& configuration,
-                                    cluster_id cluster) {
-        log_past past;
-        past.pass_configuration(configuration.view());
-        machine_.start_at({}, past);
-        is_importing_ = true;
-        begin_saving({first, {{first, configuration}}}, cluster);
+    /// Saves the machine as the state at `base`. While the log is empty, the caller takes the
+    /// result from `maker`, and passes it to `start_from`.
+    [[gnu::cold]] void begin_saving(log_base base, cluster_id cluster) {
+        auto const& traits = machine_.traits();
+        snapshot_head head;
+        head.base = std::move(base);
+        head.cluster = cluster;
+        describe_state(traits, machine_.past().era.level, head);
+        head.chunk_bytes = chunk_bytes();
+        head.payload_bytes = machine_.past().payload_bytes;
+        maker_.get_or_make(shelf_, traits.freezes)
+            .begin(std::move(head), pump_.now(), database_ ? snapshot_id{} : schedule_.newest());
+        machine_.rest(maker_->uses_machine());
     }
-    bool is_importing() const { return !is_hosted && is_importing_; }
-    bool has_imported() const { return is_importing() && is_at_work() && !is_saving(); }
-    /// Precondition: `has_imported()`.
-    [[gnu::cold]] void bootstrap_from_import() {
-        assert(has_imported());
-        is_importing_ = false;
-        failure bad;
-        auto first =
-            decode_configurations<rules_of<Policies>>(maker_->head().base.configurations, bad);
-        if (bad) return pump_.fail(std::move(bad));
-        auto const& made = maker_->made();
-        machine_.start_at(made.at.index, machine_.past());
-        machine_.await_state(false);
-        schedule_.begin(made, {});
-        pump_.step([&](auto& core, auto& effects) {
-            core.bootstrap(std::move(first.back().value), pump_.now(), effects, made);
-        });
-    }
+    snapshot_maker<Policies>& maker() { return *maker_; }
+    void start_from(snapshot_id const& only) { schedule_.begin(only, {}); }
 
     /// How far the state of the machine has really come.
-    log_index applied() const { return is_loading() ? load_->applied : machine_.applied(); }
+    log_index applied() const { return is_loading() ? load_->applied() : machine_.applied(); }
 
     // ---- callers
 
@@ -287,7 +275,7 @@ public:
         if (which == lane::fetch) return receiver_.begin(kept());
         if (which == lane::send) return sender_ && sender_->begin(pump_.now());
         if (which == lane::lend) return lender_ && lender_->begin(schedule_.newest());
-        if (is_loading()) return begin_load();
+        if (is_loading()) return load_->begin(pump_.raft()->stable_index());
         if (is_syncing()) return false;
         if (database_ && begin_sync()) return true;
         // On a slow disk the old ones would come to be many otherwise.
@@ -313,7 +301,7 @@ public:
     }
     void run(lane which) {
         if constexpr (is_hosted) set_queued(which, false);
-        if (which == lane::save && is_loading()) return run_load();
+        if (which == lane::save && is_loading()) return load_->run(shelf_, machine_.hosted());
         if (which == lane::save && is_syncing()) return run_sync();
         if (which == lane::save) maker_->run(machine_.hosted());
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
@@ -321,7 +309,8 @@ public:
         else lender_->run();
     }
     void end(lane which) {
-        if (which == lane::save && is_loading()) return end_load();
+        if (which == lane::save && is_loading())
+            return std::exchange(load_, {})->end(pump_, machine_, says_);
         if (which == lane::save && is_syncing()) return end_sync();
         if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
         if (which == lane::fetch) {
@@ -346,7 +335,7 @@ public:
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
                (sender_ && sender_->is_busy()) || (lender_ && lender_->is_busy()) || is_syncing() ||
-               (is_loading() && load_->runs);
+               (is_loading() && load_->runs());
     }
     instant deadline() const {
         auto at = sender_ ? sender_->deadline() : instant::max();
@@ -486,28 +475,10 @@ private:
         }
         begin_saving(raft.base_at(at), network_.cluster());
     }
-    void begin_saving(log_base base, cluster_id cluster) {
-        auto const& traits = machine_.traits();
-        snapshot_head head;
-        head.base = std::move(base);
-        head.cluster = cluster;
-        describe_state(traits, machine_.past().era.level, head);
-        head.chunk_bytes = chunk_bytes();
-        head.payload_bytes = machine_.past().payload_bytes;
-        maker_.get_or_make(shelf_, traits.freezes)
-            .begin(std::move(head), pump_.now(), database_ ? snapshot_id{} : schedule_.newest());
-        machine_.rest(maker_->uses_machine());
-    }
     void end_snapshot() {
         bool const is_over = maker_->end_job();
         machine_.rest(maker_->uses_machine());
-        if (!is_over) return;
-        if (is_importing()) {
-            if (auto const bad = maker_->take_failure(); bad && is_at_work())
-                pump_.fail(
-                    {bad.code, "nothing was imported, and the data is unchanged: " + bad.text});
-            return;
-        }
+        if (!is_over || !pump_.raft()->last_index()) return;
         keep_snapshot();
         auto const now = pump_.now();
         if (auto const bad = maker_->take_failure()) {
@@ -736,36 +707,7 @@ private:
         receiver_.settled();
         return how == core::installation::replaces;
     }
-
-    // ---- a load in place, in the lane that also saves (rule: loads-in-place-restart)
-
-    struct load_in_place {
-        snapshot_id what;
-        node_id from;
-        log_index applied;  ///< before it
-        bool runs = false;
-        failure failed{};  ///< belongs to the job
-    };
     bool is_loading() const { return !is_hosted && load_; }
-    /// The store is not touched until a start would load this snapshot, too.
-    bool begin_load() {
-        return load_->what.at.index <= pump_.raft()->stable_index() &&
-               !std::exchange(load_->runs, true);
-    }
-    /// Blocks. A stop waits for it, so that the program is not left with half a store.
-    void run_load() {
-        work_progress unstoppable;
-        load_->failed = guarded("the snapshot store", [&] {
-            return shelf_.load(load_->what, machine_.hosted(), unstoppable);
-        });
-    }
-    void end_load() {
-        auto const load = std::move(load_);
-        if (auto const& bad = load->failed)
-            return pump_.fail({bad.code, bad.text + "; the next start loads the snapshot again"});
-        machine_.await_state(false);
-        says_.tell(events::snapshot_installed{load->what.at, load->from});
-    }
 
     pump_type& pump_;
     Network& network_;
@@ -781,7 +723,7 @@ private:
     snapshot_receiver<Policies> receiver_;
     core::on_demand<snapshot_sender<Policies>> sender_;
     core::on_demand<snapshot_lender<Policies>> lender_;
-    core::on_demand<load_in_place> load_;
+    core::on_demand<in_place_load> load_;
     snapshot_waiters callers_;
     std::vector<parcel> chunks_;          ///< of this batch
     std::optional<instant> rests_since_;  ///< the machine, at a point
@@ -791,7 +733,6 @@ private:
     instant next_try_;
     std::uint64_t differences_ = 0;
     bool is_stopped_ = false;
-    bool is_importing_ = false;
     bool has_untyped_snapshot_ = false;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
     std::atomic<bool> is_fetch_queued_{false};
