@@ -602,10 +602,11 @@ constexpr std::uint32_t version_bits_of(std::uint32_t level = level_bits_of<M>()
 }
 
 /// The plain form of a `deferring_machine`. `begin_apply(commands, place, signal)` starts up to
-/// `batch_max` commands. If the signal reports success, `take_result(i)` follows for each in order.
+/// `batch_max` commands, and sets the null `signal` before it calls the machine. If that stays null
+/// or reports success, `take_result(i)` follows for each command in order.
 template <class M>
 concept applies_in_two_steps =
-    requires(M& m, std::span<typename M::command> commands, apply_signal::pointer const& signal) {
+    requires(M& m, std::span<typename M::command> commands, apply_signal::pointer& signal) {
         m.begin_apply(commands, entry_place{}, signal);
         M::batch_max;
     };

@@ -6,6 +6,7 @@
 #include <atomic>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
+#include <cassert>
 #include <memory>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -21,7 +22,29 @@ namespace quorate::inline v1::machines {
 class apply_signal : public boost::intrusive_ref_counter<apply_signal> {
 public:
     using pointer = boost::intrusive_ptr<apply_signal>;
-    static pointer make() { return new apply_signal; }
+
+    /// A signal that owns a default-constructed `Batch`, which has the commands and results.
+    template <class Batch>
+    static pointer make() {
+        pointer made{new apply_signal};
+        made->batch_ = {new Batch, [](void* b) { delete static_cast<Batch*>(b); }};
+        return made;
+    }
+    void* batch() const { return batch_.get(); }
+    /// Prepares it for the next `apply`. Precondition: it has only one owner.
+    void reset() {
+        assert(use_count() == 1);
+        is_claimed_ = false;
+        state_ = pending;
+    }
+
+    /// These count the copies of its `turn_done`.
+    void add_completion() { ++completions_; }
+    void drop_completion() {
+        if (--completions_ == 0 && !is_claimed_)
+            finish({errc::machine_failed,
+                    "its turn_done was destroyed without a call; call it on every path"});
+    }
 
     /// Only the first call counts.
     void finish(failure bad) {
@@ -51,27 +74,11 @@ private:
 
     std::atomic<bool> is_claimed_{false};
     std::atomic<int> state_{pending};
+    std::atomic<int> completions_{0};
+    std::unique_ptr<void, void (*)(void*)> batch_{nullptr, nullptr};
     failure bad_;
     void (*wake_)(void*) = nullptr;
     void* watcher_ = nullptr;
-};
-
-/// What the copies of a `turn_done` share.
-struct shared_completion : boost::intrusive_ref_counter<shared_completion> {
-    template <class Batch>
-    shared_completion(apply_signal::pointer to, boost::intrusive_ptr<Batch> kept)
-        : signal{std::move(to)},
-          batch{kept.detach(), [](void* b) { intrusive_ptr_release(static_cast<Batch*>(b)); }} {}
-    shared_completion(shared_completion const&) = delete;
-    shared_completion& operator=(shared_completion const&) = delete;
-    ~shared_completion() {
-        if (!signal->is_finished())
-            signal->finish({errc::machine_failed,
-                            "its turn_done was destroyed without a call; call it on every path"});
-    }
-
-    apply_signal::pointer signal;
-    std::unique_ptr<void, void (*)(void*)> batch;  ///< the commands and results
 };
 
 }  // namespace quorate::inline v1::machines
@@ -87,20 +94,30 @@ public:
     /// An empty one, like one that was moved from, ignores calls.
     turn_done() = default;
     /// For the library.
-    explicit turn_done(boost::intrusive_ptr<machines::shared_completion> shared)
-        : shared_{std::move(shared)} {}
+    explicit turn_done(machines::apply_signal::pointer signal) : signal_{std::move(signal)} {
+        if (signal_) signal_->add_completion();
+    }
+    turn_done(turn_done const& other) : turn_done{other.signal_} {}
+    turn_done(turn_done&&) noexcept = default;
+    turn_done& operator=(turn_done other) noexcept {
+        signal_.swap(other.signal_);
+        return *this;
+    }
+    ~turn_done() {
+        if (signal_) signal_->drop_completion();
+    }
 
     /// All commands are applied, and all results are set. With an error, it is `fail(bad.text)`.
     void operator()(failure bad = {}) const {
         // The machine may own this object, and replace it as soon as the node continues.
-        if (auto const shared = shared_) shared->signal->finish(std::move(bad));
+        if (auto const signal = signal_) signal->finish(std::move(bad));
     }
     /// Stops the node with machine_failed and this reason. Its writes end with outcome_unknown, and
     /// its next start applies the commands again.
     void fail(std::string why) const { (*this)({errc::machine_failed, std::move(why)}); }
 
 private:
-    boost::intrusive_ptr<machines::shared_completion> shared_;
+    machines::apply_signal::pointer signal_;
 };
 
 }  // namespace quorate::inline v1

@@ -97,6 +97,7 @@ PARTS = {
                             "machines/adapted.hpp machines/check_types.hpp machines/markers.hpp "
                             "machines/result_types.hpp machines/shared_state.hpp "
                             "machines/signatures.hpp turn_done.hpp error_category.hpp "
+                            "machines/deferred_batches.hpp machines/throw_if.hpp "
                             "machines/tagged_result.hpp machines/user_fields.hpp", COMMON)},
         allows={Ban.VIRTUAL: "error_category.hpp", Ban.ENTROPY: "entropy.hpp",
                 Ban.MACROS: "optional_members.hpp version.hpp"},

@@ -64,7 +64,8 @@ private:
 /// What of a node may block. Each lane has one job at a time, and those of two lanes may run at
 /// once. A job is prepared by a `begin` on the node's strand, done by `run` where it may block, and
 /// taken by `end` on the strand again. The strand does not touch meanwhile what `run` uses.
-enum class lane : std::uint8_t { disk, machine, save, fetch, send, lend };
+/// An answer for `none` only starts a batch.
+enum class lane : std::uint8_t { disk, machine, save, fetch, send, lend, none };
 inline constexpr std::size_t lane_count = 6;
 
 /// Whether the jobs on snapshots wait in a queue that the nodes of a host share.

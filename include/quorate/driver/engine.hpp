@@ -145,16 +145,23 @@ private:
         replica_.run(which);
         if (which != lane::machine) return;
         // Until a deferred `apply` ends, it owns a share of this engine, and so of the machine.
-        if (auto* const pending = replica_.pending_apply())
+        if (auto* const pending = replica_.pending_apply()) {
+            if (!apply_memory_) apply_memory_ = new job_memory;
             pending->watch(&on_applied, pointer{this}.detach());
+        }
     }
+    /// Unlike `wake`, it does not allocate on a thread that Asio does not run.
     static void on_applied(void* share) {
+        using answer = typename blocking_job<running_engine>::answer;
         auto* const self = static_cast<running_engine*>(share);
-        self->link_.post(posted_batch{pointer{self, false}, false});
+        job_allocator<std::byte> const memory{self->apply_memory_};
+        self->link_.post(answer{pointer{self, false}, memory, lane::none});
     }
     void end_job(lane which) {
-        link_.unhold();
-        run_batch([&] { replica_.end(which); });
+        if (which != lane::none) link_.unhold();
+        run_batch([&] {
+            if (which != lane::none) replica_.end(which);
+        });
     }
 
     void set_alarm();
@@ -169,6 +176,7 @@ private:
     alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     signal_type signal_;
     boost::intrusive_ptr<job_memory> job_memory_[lane_count];  ///< made when a lane is first used
+    boost::intrusive_ptr<job_memory> apply_memory_;            ///< for `on_applied`
     bool scheduled_ = false;
 };
 

@@ -152,6 +152,10 @@ public:
     machines::apply_signal* pending_apply() const { return turn_.pending.get(); }
     /// After `run`: whether the turn needs another `run` once that has come.
     bool is_suspended() const { return turn_.is_suspended; }
+    /// True once for a turn that began before this time.
+    bool take_overdue(instant limit) {
+        return began() < limit && !std::exchange(is_overdue_, true);
+    }
 
     /// The commands reach a multiple of this many bytes now and then. There the machine rests until
     /// `pass_point`, so that its state can be saved. The next point was chosen before the size of
@@ -232,6 +236,7 @@ public:
         if (!turn_.bad) time_.end_turn(turn_.applied);
         if (turn_.applied == turn_.last) runs_->clear();
         was_cut_ = false;
+        is_overdue_ = false;
         if (!turn_.reads.empty()) end_reads(reads);
         if (auto const upto = cursor_.releasable(unneeded)) disk_.store().release(upto);
         if (turn_.bad.code == errc::machine_failed && turn_.applied < turn_.last)
@@ -344,6 +349,7 @@ private:
     bool busy_ = false;
     bool rests_ = false;
     bool awaits_state_ = false;
+    bool is_overdue_ = false;
     bool within_disk_ = false;
     bool reached_point_ = false;  ///< by the last turn
     bool was_cut_ = false;        ///< the time of the last turn was over before its reads had run

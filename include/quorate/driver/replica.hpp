@@ -441,7 +441,12 @@ private:
         is_suspended_ = !is_finished && pump_.now() < abandons_turn_at_;
         if (is_finished) engine.start_job(lane::machine);
         else if (!is_suspended_) end_turn();
+        else if (machine_.take_overdue(pump_.now() - stall_time()))
+            says_.notice(
+                "the state machine's apply has not called its turn_done, so this node applies "
+                "nothing; check the thread that should call it");
     }
+    duration stall_time() const { return core::stall_timeouts * options_.core.election_timeout; }
     void end_turn() {
         auto const& raft = *pump_.raft();
         auto const before = machine_.applied();
@@ -596,8 +601,7 @@ private:
     void decline_if_stuck(bool is_at_limit) {
         auto const progress =
             pump_.raft()->base().index.value + machine_.applied().value + snapshots_.bytes_saved();
-        auto const patience = core::stall_timeouts * options_.core.election_timeout;
-        if (stuck_.update(is_at_limit, progress, pump_.now(), patience)) decline_if_unfit();
+        if (stuck_.update(is_at_limit, progress, pump_.now(), stall_time())) decline_if_unfit();
     }
     /// A full member asks for a snapshot that fits into `room`, and is smaller than its own
     /// (rule: full-members-take-smaller-snapshots). The size stays fixed during a transfer, which

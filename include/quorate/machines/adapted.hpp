@@ -4,8 +4,6 @@
 #define QUORATE_MACHINES_ADAPTED_HPP
 
 #include <algorithm>
-#include <boost/smart_ptr/intrusive_ptr.hpp>
-#include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <boost/throw_exception.hpp>
 #include <concepts>
 #include <cstddef>
@@ -16,9 +14,11 @@
 #include <quorate/context.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/machines/check_types.hpp>
+#include <quorate/machines/deferred_batches.hpp>
 #include <quorate/machines/markers.hpp>
 #include <quorate/machines/result_types.hpp>
 #include <quorate/machines/tagged_result.hpp>
+#include <quorate/machines/throw_if.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/timing/access.hpp>
@@ -99,24 +99,6 @@ consteval bool check_folder_state() {
             "state_machine: for save_files, include <quorate/snapshot_files.hpp>");
     return true;
 }
-
-/// The commands and results of a deferred `apply`, which its `turn_done` keeps alive.
-template <class M>
-struct deferred_batch : boost::intrusive_ref_counter<deferred_batch<M>> {
-    using command = typename M::command;
-    using result = value_of<typename M::result>;
-
-    explicit deferred_batch(std::span<command> given)
-        : size{given.size()},
-          commands{std::make_unique<command[]>(size)},
-          results{std::make_unique<result[]>(size)} {
-        std::ranges::move(given, commands.get());
-    }
-
-    std::size_t size;
-    std::unique_ptr<command[]> commands;
-    std::unique_ptr<result[]> results;
-};
 
 /// Replaces timing::machine_clock in a machine without time.
 struct no_clock {
@@ -204,23 +186,21 @@ public:
 
     /// See machines::applies_in_two_steps. Precondition: no command is a stamp.
     void begin_apply(std::span<command> commands, entry_place const& /*last*/,
-                     machines::apply_signal::pointer const& signal)
+                     machines::apply_signal::pointer& signal)
         requires deferring_machine<M>
     {
         resume_clock();
-        batch_ = new machines::deferred_batch<M>{commands};
-        turn_done done{new machines::shared_completion{signal, batch_}};
-        commands = {batch_->commands.get(), batch_->size};
+        signal = batches_.begin(commands);
+        turn_done done{signal};
+        commands = batches_.commands();
         if constexpr (std::is_void_v<typename M::result>) machine_.apply(commands, std::move(done));
-        else machine_.apply(commands, {batch_->results.get(), batch_->size}, std::move(done));
+        else machine_.apply(commands, batches_.results(), std::move(done));
     }
     machines::value_of<result> take_result(std::size_t i)
         requires deferring_machine<M>
     {
-        auto value = std::move(batch_->results[i]);
-        if (i + 1 == batch_->size) batch_.reset();
-        if constexpr (machines::tags_results<M>) return tagged(0, std::move(value));
-        else return value;
+        if constexpr (machines::tags_results<M>) return tagged(0, batches_.take(i));
+        else return batches_.take(i);
     }
     static constexpr std::size_t batch_max = 1024;
     static constexpr bool loads_in_place = in_place_machine<M>;
@@ -363,9 +343,9 @@ private:
     result apply_and_wait(command& c, entry_place const& place)
         requires deferring_machine<M>
     {
-        auto const signal = machines::apply_signal::make();
+        machines::apply_signal::pointer signal;
         begin_apply({std::addressof(c), 1}, place, signal);
-        if (auto const& bad = signal->wait()) boost::throw_exception(std::runtime_error{bad.text});
+        machines::throw_if(std::exchange(signal, {})->wait());
         return static_cast<result>(take_result(0));
     }
 
@@ -438,9 +418,9 @@ private:
     std::uint8_t release_ = newest;
     bool is_marked_ = false;  ///< from `load` until the next commit
     clock_type clock_;
-    [[no_unique_address]] std::conditional_t<
-        deferring_machine<M>, boost::intrusive_ptr<machines::deferred_batch<M>>, std::monostate>
-        batch_;
+    [[no_unique_address]] std::conditional_t<deferring_machine<M>, machines::deferred_batches<M>,
+                                             std::monostate>
+        batches_;
 };
 
 }  // namespace quorate::inline v1

@@ -430,45 +430,22 @@ public:
     std::uint32_t session_limit() const { return table_.limit(); }
 
     result apply(command c, entry_place const& at) {
-        check_records();
-        if (auto* const own = std::get_if<0>(&c.what))
-            return {.what = execute(std::move(*own), at)};
-        if (auto* const o = std::get_if<1>(&c.what)) {
-            if (c.window().closes) return {.outcome = table_.close(o->session, c.window().owner)};
-            auto const digest = c.digest();
-            return take(std::move(*o), digest, c.window(), at);
-        }
-        result r;
-        if (auto const* const o = std::get_if<2>(&c.what))
-            r.outcome = table_.open(at.cluster, o->time, r.session, c.window().owner);
-        else table_.limit(std::get<3>(c.what).most);
-        return r;
+        auto const next = dispatch(c, at);
+        return next.own ? next.complete(execute(std::move(*next.own), at)) : next.complete();
     }
 
     /// See machines::applies_in_two_steps.
     void begin_apply(std::span<command> commands, entry_place const& at,
-                     machines::apply_signal::pointer const& signal)
+                     machines::apply_signal::pointer& signal)
         requires machines::applies_in_two_steps<wrapped>
     {
-        check_records();
-        command& c = commands.front();
-        auto* own = std::get_if<0>(&c.what);
-        begun_ = {};
-        if (auto* const o = std::get_if<1>(&c.what); o && !c.window().closes) {
-            auto const v = look_up(*o, c.digest(), c.window());
-            begun_ = {{v.outcome, v.answer ? *v.answer : value{}, {}}, v.answer};
-            if (v.runs) own = std::addressof(*o->what);
-        } else if (!own) begun_.given = apply(std::move(c), at);
-        begun_.runs = own != nullptr;
-        if (own) machine_.begin_apply({own, 1}, at, signal);
-        else signal->finish({});
+        begun_ = dispatch(commands.front(), at);
+        if (begun_.own) machine_.begin_apply({begun_.own, 1}, at, signal);
     }
     result take_result(std::size_t /*i*/)
         requires machines::applies_in_two_steps<wrapped>
     {
-        if (begun_.runs) begun_.given.what = machine_.take_result(0);
-        if (begun_.runs && begun_.stored) *begun_.stored = begun_.given.what;
-        return std::move(begun_.given);
+        return begun_.own ? begun_.complete(machine_.take_result(0)) : begun_.complete();
     }
     /// Whether a command runs may depend on the size of the result before it.
     static constexpr std::size_t batch_max = 1;
@@ -603,15 +580,36 @@ private:
             return machines::apply(machine_, std::move(c), at), value{};
         else return machines::apply(machine_, std::move(c), at);
     }
-    auto look_up(once<typename M::command> const& o, std::uint64_t digest,
-                 machines::window_fields const& window) {
-        return table_.take(o.session, o.number, digest, o.time, window.keep, window.owner);
-    }
-    result take(once<typename M::command>&& o, std::uint64_t digest,
-                machines::window_fields const& window, entry_place const& at) {
-        auto const v = look_up(o, digest, window);
-        if (v.runs) *v.answer = execute(std::move(*o.what), at);
-        return {v.outcome, v.answer ? *v.answer : value{}, {}};
+
+    /// A command of which only the machine's part is left.
+    struct begun_command {
+        typename M::command* own = nullptr;  ///< null if the machine has nothing to do
+        value* stored = nullptr;             ///< its answer in `table_`
+        session_outcome outcome = session_outcome::executed;
+        session_id opened{};
+
+        result complete() const { return {outcome, stored ? *stored : value{}, opened}; }
+        result complete(value&& given) const {
+            if (!stored) return {outcome, std::move(given), opened};
+            *stored = std::move(given);
+            return complete();
+        }
+    };
+    begun_command dispatch(command& c, entry_place const& at) {
+        check_records();
+        if (auto* const own = std::get_if<0>(&c.what)) return {own};
+        auto const& window = c.window();
+        if (auto* const o = std::get_if<1>(&c.what)) {
+            if (window.closes) return {.outcome = table_.close(o->session, window.owner)};
+            auto const v =
+                table_.take(o->session, o->number, c.digest(), o->time, window.keep, window.owner);
+            return {v.runs ? std::addressof(*o->what) : nullptr, v.answer, v.outcome};
+        }
+        begun_command begun;
+        if (auto const* const o = std::get_if<2>(&c.what))
+            begun.outcome = table_.open(at.cluster, o->time, begun.opened, window.owner);
+        else table_.limit(std::get<3>(c.what).most);
+        return begun;
     }
     template <class Saved>
     static void save(writer& out, bool has_sessions, form layout, table const& sessions,
@@ -619,12 +617,6 @@ private:
         if (has_sessions) sessions.save(out, layout);
         machine.save(out);
     }
-
-    struct begun_command {
-        result given{};
-        value* stored = nullptr;  ///< its answer in `table_`
-        bool runs = false;
-    };
 
     wrapped machine_{};
     [[no_unique_address]] std::conditional_t<machines::applies_in_two_steps<wrapped>, begun_command,

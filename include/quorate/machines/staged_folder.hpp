@@ -4,7 +4,6 @@
 #define QUORATE_MACHINES_STAGED_FOLDER_HPP
 
 #include <algorithm>
-#include <boost/throw_exception.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
@@ -16,9 +15,9 @@
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/log_stores/system_files.hpp>
+#include <quorate/machines/throw_if.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <span>
-#include <stdexcept>
 #include <string>
 #include <string_view>
 #include <system_error>
@@ -40,10 +39,6 @@ inline bool is_plain_file_name(std::string_view name) {
         return false;
 #endif
     return !name.empty() && name != "." && name != ".." && name.find_first_of("/\0"sv) == name.npos;
-}
-
-inline void throw_if(failure const& bad) {
-    if (bad) boost::throw_exception(std::runtime_error{bad.text});
 }
 
 /// A path in a staging directory at which nothing exists yet. The destructor deletes what is there.

@@ -101,7 +101,7 @@ public:
     /// The state changes now, but the place only with the results. So the oracles notice a node
     /// that reads or saves the machine in between.
     void begin_apply(std::span<command> commands, entry_place const& last,
-                     machines::apply_signal::pointer const& signal)
+                     machines::apply_signal::pointer& signal)
         requires defers
     {
         auto const orders = std::make_unique<typename Machine::command[]>(commands.size());
@@ -110,10 +110,12 @@ public:
             orders[batch_.size()] = std::move(c.order);
             batch_.push_back(c.number);
         }
-        auto const applied = machines::apply_signal::make();
+        machines::apply_signal::pointer applied;
         machine_.begin_apply({orders.get(), commands.size()}, last, applied);
-        auto finish = [done = turn_done{new machines::shared_completion{signal, applied}},
-                       outcome = applied->wait()] { done(outcome); };
+        signal = new machines::apply_signal;
+        auto finish = [done = turn_done{signal}, outcome = applied ? applied->wait() : failure{}] {
+            done(outcome);
+        };
         if (!world_ || world_->dice().chance(1, 4)) return finish();
         std::chrono::milliseconds const most{world_->dice().chance(1, 32) ? 100 : 2};
         world_->after(world_->dice().between(duration{}, most), owner_, std::move(finish));

@@ -442,9 +442,10 @@ private:
     void apply_deferred(machine& m, std::span<command> rest, std::size_t at) {
         while (!rest.empty()) {
             auto const size = std::min(rest.size(), machine::batch_max);
-            auto const signal = machines::apply_signal::make();
+            machines::apply_signal::pointer signal;
             m.begin_apply(rest.first(size), place_of(at + size - 1), signal);
-            if (auto const& bad = signal->wait()) return report_failed_turn(bad.text);
+            if (auto const bad = signal ? signal->wait() : failure{})
+                return report_failed_turn(bad.text);
             for (std::size_t i = 0; i < size; ++i) expect_batched(m.take_result(i), at++);
             rest = rest.subspan(size);
         }

@@ -9,8 +9,11 @@
 #include <new>
 #include <quorate/codec.hpp>
 #include <quorate/machines/sessions.hpp>
+#include <quorate/turn_done.hpp>
+#include <span>
 #include <support/lone_host.hpp>
 #include <utility>
+#include "embedded_cluster.hpp"
 #include "three_nodes.hpp"
 
 namespace {
@@ -85,6 +88,18 @@ struct summing {
     std::int64_t sum = 0;
 };
 
+/// It keeps each completion until the next batch has begun.
+struct deferring {
+    using command = std::int64_t;
+    using result = std::int64_t;
+    void apply(std::span<command> commands, std::span<result> results, quorate::turn_done done) {
+        for (std::size_t i = 0; i != commands.size(); ++i) results[i] += sum += commands[i];
+        last = std::move(done);
+    }
+    static inline quorate::turn_done last;
+    std::int64_t sum = 0;
+};
+
 }  // namespace
 
 // The machine allocates nothing. The memory of an operation serves the next one, so there is on
@@ -123,6 +138,28 @@ BOOST_AUTO_TEST_CASE(a_write_in_a_window_allocates_nothing) {
     auto const after = allocated.load();
     BOOST_TEST(after == before);
     BOOST_TEST(machine.machine().sum == 5000);
+}
+
+// With sessions, each of these committed writes is a batch.
+BOOST_AUTO_TEST_CASE(a_deferred_batch_allocates_nothing) {
+    using machine = quorate::sessions<deferring>;
+    quorate_test::embedded_cluster<machine> c{[](std::uint64_t) { return machine{}; }, 1};
+    c.launch_all();
+    BOOST_REQUIRE(c.has_caught_up(1));
+    quorate_test::outcome_of_call<quorate::proposal_result<machine>> written;
+    std::size_t count = 0;
+    for (int round = 1; round <= 2; ++round) {  // the first one makes the buffers
+        for (int i = 0; i != 50; ++i) c[1].async_propose(machine::command{1}, written.handler());
+        c.settle();
+        auto const before = allocated + by_asio;
+        for (int i = 0; i != 50; ++i) {
+            count = allocated + by_asio - before;  // without the end of the turn
+            deferring::last();
+            c.settle();
+        }
+        BOOST_TEST(written.value.what == 50 * round);
+    }
+    BOOST_TEST(count == 0U);
 }
 
 BOOST_AUTO_TEST_CASE(the_links_of_a_host_allocate_nothing_for_a_message) {

@@ -107,6 +107,36 @@ BOOST_FIXTURE_TEST_CASE(queries_and_snapshots_wait_and_a_second_call_does_nothin
     BOOST_TEST(written.value == 6);
 }
 
+BOOST_FIXTURE_TEST_CASE(completions_that_are_kept_never_end_a_later_batch, one_pending) {
+    for (int count = 1; count != 30; ++count) {
+        batches.back()();
+        c[1].async_propose(handing::command{1}, written.handler());
+        BOOST_REQUIRE(c.until([&] { return count < std::ssize(batches); }));
+        for (auto const& old : std::span{batches}.first(batches.size() - 1)) old.done.fail("late");
+        c.settle();
+        BOOST_REQUIRE(written.calls == count && written.value == 4 + count);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_follower_reports_an_overdue_completion_once) {
+    std::vector<batch> held;
+    embedded_cluster<handing> c{[&](std::uint64_t id) {
+        return handing{[&, id](batch const& b) { id == 3 ? held.push_back(b) : b(); }};
+    }};
+    c.launch_all();
+    for (int round = 0; round != 2; ++round) {
+        c.lines.clear();
+        c.write(1);
+        c.pass(500ms);
+        BOOST_TEST(!c.was_told("turn_done"));
+        BOOST_REQUIRE(c.until([&] { return c.was_told("has not called its turn_done"); }));
+        c.lines.clear();
+        c.pass(2s);
+        BOOST_TEST(!c.was_told("turn_done"));
+        held.back()();
+    }
+}
+
 BOOST_AUTO_TEST_CASE(a_failure_or_a_dropped_completion_stops_the_node_and_loses_nothing) {
     for (bool const drops : {false, true}) {
         one_pending p;

@@ -4,7 +4,6 @@
 #define QUORATE_DRIVER_MACHINE_APPLIER_HPP
 
 #include <algorithm>
-#include <boost/throw_exception.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <memory>
@@ -20,6 +19,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/machines/throw_if.hpp>
 #include <quorate/membership/era.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/time.hpp>
@@ -27,7 +27,6 @@
 #include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
 #include <span>
-#include <stdexcept>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -268,8 +267,7 @@ public:
             machines::saves_canonically<machines::declared_machine<inner>>;
         machines::reload(machine_, is_canonical, [&](reader& in) {
             if (fresh_.renew) fresh_.renew(fresh_.self, machine_);
-            if (auto const bad = load_machine(machine_, in, snapshot_version_at<Machine>(level)))
-                boost::throw_exception(std::runtime_error{bad.text});
+            machines::throw_if(load_machine(machine_, in, snapshot_version_at<Machine>(level)));
             if (in.done()) use_level(machine_, level);
         });
     }
@@ -320,9 +318,10 @@ private:
         else
             for (auto bad = batch_.empty() ? begin() : failure{};; bad = begin()) {
                 if (bad || batch_.empty()) return bad;
-                t.is_suspended = t.may_suspend && !t.pending->is_finished();
+                t.is_suspended = t.may_suspend && t.pending && !t.pending->is_finished();
                 if (t.is_suspended) return {};
-                if ((bad = std::exchange(t.pending, {})->wait()))
+                if (t.pending) bad = std::exchange(t.pending, {})->wait();
+                if (bad)
                     return {errc::machine_failed,
                             codecs::concat(
                                 {"the state machine failed while it ", doing(), ": ", bad.text})};
@@ -431,7 +430,6 @@ private:
     void apply_batch(machine_turn& t) {
         if constexpr (defers) {
             if (batch_.empty()) return count_taken(t);
-            t.pending = machines::apply_signal::make();
             machine_.begin_apply({batch_.data(), batch_.size()}, taken_place(t), t.pending);
         } else if constexpr (takes_batches) {
             if (!batch_.empty()) {
