@@ -26,8 +26,14 @@ struct counter {
     std::int64_t value = 0;
 };
 
+struct dial_over_grpc {
+    void operator()(std::string const& peer, quorate::transports::dial_done const& done) const {
+        raft->dial(peer, done);
+    }
+    raft_service* raft = nullptr;
+};
 struct policies : quorate::default_policies {
-    using transport = quorate::transports::supplied<>;
+    using transport = quorate::transports::supplied<dial_over_grpc>;
 };
 
 struct counter_server final : rpc::Counter::Service {
@@ -45,7 +51,7 @@ struct counter_server final : rpc::Counter::Service {
         options.store.directory = (data / std::to_string(id.value)).string();
         options.leader_wait = std::chrono::seconds{10};
         options.transport.advertise = address;
-        options.transport.dial = [this](auto const& peer, auto done) { raft.dial(peer, done); };
+        options.transport.dial = {&raft};
         options.transport.inbox = raft.inbox;
         node.emplace(options);
     }

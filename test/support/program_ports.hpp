@@ -9,6 +9,7 @@
 #include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 #include <chrono>
+#include <functional>
 #include <future>
 #include <list>
 #include <map>
@@ -24,6 +25,11 @@
 
 /// Two network layers of a program, for `transports::supplied`. `attach(options)` adds a server.
 namespace quorate_test {
+
+/// Both layers share this transport, and so one engine.
+template <class Protocol = quorate::transports::tcp>
+using any_supplied = quorate::transports::supplied<
+    std::function<void(std::string const&, quorate::transports::dial_done)>, Protocol>;
 
 /// TCP ports on a thread of their own, at which peers begin with a preamble.
 class program_ports {

@@ -141,7 +141,7 @@ PARTS = {
         allows={Ban.REAL_TIME: "clocks/ observers/ transports/",
                 Ban.THREADS: "transports/name_lookup.hpp", Ban.SYSTEM: "log_stores/ transports/",
                 Ban.WINDOWS: "log_stores/windows_*", Ban.OPENSSL: "transports/tls*",
-                Ban.ROCKSDB: "log_stores/rocksdb.hpp", Ban.TYPE_ERASURE: "transports/supplied_*"}),
+                Ban.ROCKSDB: "log_stores/rocksdb.hpp"}),
     "node": Part(
         "one replica and its driver", "node.hpp threaded_node.hpp",
         {"machines": Layer("machines/", COMMON),

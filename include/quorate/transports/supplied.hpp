@@ -8,18 +8,28 @@
 #include <quorate/transports/supplied_inbox.hpp>
 #include <quorate/transports/supplied_socket.hpp>
 #include <quorate/transports/tcp.hpp>
+#include <string>
+#include <type_traits>
 
 namespace quorate::inline v1::transports {
 
 /// The transport over connections that the program dials and accepts itself
 /// (doc/own_connections.md). It opens no port and resolves no name. Otherwise it works as
 /// `Protocol`, which is `tcp` or `tls`, and sends the same bytes. It needs POSIX.
-template <class Protocol = tcp>
+///
+/// `Dial` is a copyable, default-constructible function object. `dial(address, done)` starts to
+/// connect to a peer at "host:port". It is called on the node's strand, and must neither block nor
+/// throw. The node repeats failed attempts.
+template <class Dial, class Protocol = tcp>
 struct supplied {
-    /// `listen` is ignored. A start fails with option_invalid without `advertise` or `dial`,
-    /// and with address_in_use if another running node has the inbox.
+    static_assert(std::is_invocable_v<Dial const&, std::string const&, dial_done>,
+                  "supplied: the first argument needs void operator()(std::string const& address, "
+                  "dial_done) const");
+
+    /// `listen` is ignored. A start fails with option_invalid without `advertise` or with a null
+    /// `dial`, and with address_in_use if another running node has the inbox.
     struct options : Protocol::options {
-        dial_function dial{};
+        Dial dial{};
         connection_inbox inbox{};  ///< keep a copy, and pass it the connections of peers
     };
 
@@ -27,7 +37,7 @@ struct supplied {
     using endpoint = tcp_endpoint<supplied, Executor, Receiver>;
 
     template <class Executor>
-    using stream = typename Protocol::template stream<Executor, supplied_socket<Executor>>;
+    using stream = typename Protocol::template stream<Executor, supplied_socket<Executor, Dial>>;
 
     template <class State>
     using listener = supplied_listener<State>;

@@ -7,8 +7,9 @@
 
 #include <sys/socket.h>
 #include <unistd.h>
+#include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <cstddef>
-#include <functional>
 #include <memory>
 #include <mutex>
 #include <quorate/failure.hpp>
@@ -19,7 +20,7 @@
 
 namespace quorate::inline v1::transports {
 
-/// A socket descriptor on its way from the program to a node. It is closed unless it is released.
+/// A socket descriptor, or -1. It is closed unless it is released.
 class owned_descriptor {
 public:
     explicit owned_descriptor(int value) : value_{value} {}
@@ -29,6 +30,7 @@ public:
         if (value_ >= 0) ::close(value_);
     }
 
+    int get() const { return value_; }
     int release() { return std::exchange(value_, -1); }
     bool is_stream_socket() const {
         int type = 0;
@@ -47,36 +49,43 @@ struct supplied_connection {
     std::error_code error{};
 };
 
-/// Passes connections from any thread to a function that posts them to a node's executor. The
+/// Passes connections from any thread to a receiver that posts them to a node's executor. The
 /// program may keep it for longer than that executor exists.
-class connection_handoff {
+class connection_handoff : public boost::intrusive_ref_counter<connection_handoff> {
 public:
-    using receiver = std::function<void(supplied_connection)>;
+    using pointer = boost::intrusive_ptr<connection_handoff>;
 
-    /// Returns false if another receiver is attached.
-    bool attach(receiver r) {
+    /// Keeps the receiver until `detach`, and calls its `post(supplied_connection)`. Returns false
+    /// if another receiver is attached.
+    template <class Receiver>
+    bool attach(boost::intrusive_ptr<Receiver> receiver) {
         std::scoped_lock const lock{guard_};
         if (receiver_) return false;
-        receiver_ = std::move(r);
+        receiver_ = {receiver.detach(),
+                     [](void* r) { intrusive_ptr_release(static_cast<Receiver*>(r)); }};
+        post_ = [](void* r, supplied_connection c) {
+            static_cast<Receiver*>(r)->post(std::move(c));
+        };
         return true;
     }
     /// Afterwards, no thread is in the receiver. Returns false if no receiver was attached.
     bool detach() {
-        receiver dropped;  // destroyed after the lock is released
-        std::scoped_lock const lock{guard_};
-        dropped.swap(receiver_);
+        std::unique_lock lock{guard_};
+        auto const dropped = std::move(receiver_);
+        lock.unlock();
         return dropped != nullptr;
     }
     /// Closes the connection and returns false if no receiver is attached.
     bool pass(supplied_connection c) {
         std::scoped_lock const lock{guard_};
-        if (receiver_) receiver_(std::move(c));
+        if (receiver_) post_(receiver_.get(), std::move(c));
         return receiver_ != nullptr;
     }
 
 private:
     std::mutex guard_;
-    receiver receiver_;
+    std::unique_ptr<void, void (*)(void*)> receiver_{nullptr, nullptr};
+    void (*post_)(void*, supplied_connection) = nullptr;
 };
 
 /// Completes an attempt to dial, as `done({}, descriptor)` or `done(error, -1)`. The descriptor is
@@ -85,11 +94,22 @@ private:
 /// Any thread may call it, also inside `dial` or after the node was destroyed. A second call, or a
 /// call after `handshake_timeout`, only closes its descriptor. Report `connection_refused` or
 /// `connection_reset` only if no process is at the address: they cause a fast failover.
-using dial_done = std::function<void(std::error_code, int)>;
+class dial_done {
+public:
+    /// An empty one, like one that was moved from, only closes descriptors.
+    dial_done() = default;
+    /// For the library.
+    explicit dial_done(connection_handoff::pointer to) : to_{std::move(to)} {}
 
-/// Starts to connect to a peer at "host:port", whose host is not resolved. It is called on the
-/// node's strand, and must neither block nor throw. The node repeats failed attempts.
-using dial_function = std::function<void(std::string const& address, dial_done)>;
+    void operator()(std::error_code error, int descriptor) const {
+        owned_descriptor owned{descriptor};
+        // The next `dial` may replace this object during the call.
+        if (auto const to = to_) to->pass({std::move(owned), {}, error});
+    }
+
+private:
+    connection_handoff::pointer to_;
+};
 
 /// Takes the connections that a program has accepted for its node or host. Copies refer to the same
 /// inbox, which serves one node at a time and may outlive it. Thread-safe.
@@ -128,7 +148,7 @@ private:
     template <class Owner>
     friend class supplied_listener;
 
-    std::shared_ptr<connection_handoff> handoff_ = std::make_shared<connection_handoff>();
+    connection_handoff::pointer handoff_{new connection_handoff};
 };
 
 }  // namespace quorate::inline v1::transports

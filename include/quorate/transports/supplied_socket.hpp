@@ -9,7 +9,7 @@
 #include <boost/asio/error.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
-#include <memory>
+#include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <optional>
 #include <quorate/failure.hpp>
 #include <quorate/transports/close_on_exec.hpp>
@@ -17,20 +17,20 @@
 #include <quorate/transports/tcp_socket.hpp>
 #include <string>
 #include <system_error>
+#include <type_traits>
 #include <utility>
 
 namespace quorate::inline v1::transports {
 
 /// A socket that the program connects or accepts. It may be of any address family: setting TCP's
 /// options then fails, which is ignored.
-template <class Executor>
+template <class Executor, class Dial>
 class supplied_socket : public socket_on<Executor> {
     using base = socket_on<Executor>;
 
 public:
     /// `dial` must stay valid until `close`.
-    supplied_socket(Executor const& executor, dial_function const& dial)
-        : base{executor}, dial_{&dial} {}
+    supplied_socket(Executor const& executor, Dial const& dial) : base{executor}, dial_{&dial} {}
 
     socket_error take(supplied_connection c) {
         // `is_refused_by_host` knows only Asio's category.
@@ -47,9 +47,7 @@ public:
     /// Posts handler(error_code), unless `close` comes first. The handler keeps the socket alive.
     template <class Handler>
     friend void async_dial(supplied_socket& socket, host_and_port const& at, Handler handler) {
-        socket.dial(at, [shared = std::make_shared<Handler>(std::move(handler))](socket_error ec) {
-            (*shared)(ec);
-        });
+        socket.dial(at, std::move(handler));
     }
 
     template <class Handler>
@@ -74,20 +72,34 @@ public:
     }
 
 private:
-    void dial(host_and_port const& at, std::function<void(socket_error)> const& handler) {
-        auto const attempt = attempt_ = std::make_shared<connection_handoff>();
-        attempt->attach([this, attempt, handler, on = this->get_executor()](supplied_connection c) {
-            boost::asio::post(on, [this, attempt, handler, c = std::move(c)]() mutable {
-                if (attempt->detach()) handler(take(std::move(c)));
+    /// The first completion of an attempt calls its handler.
+    template <class Handler>
+    struct dial_receiver : boost::intrusive_ref_counter<dial_receiver<Handler>> {
+        dial_receiver(supplied_socket& s, Handler h)
+            : socket{s}, executor{s.get_executor()}, attempt{s.attempt_}, handler{std::move(h)} {}
+        void post(supplied_connection c) {
+            boost::intrusive_ptr<dial_receiver> self{this};
+            boost::asio::post(executor, [this, self = std::move(self), c = std::move(c)]() mutable {
+                if (attempt->detach()) handler(socket.take(std::move(c)));
             });
-        });
-        (*dial_)(to_text(at), [attempt](std::error_code error, int descriptor) {
-            attempt->pass({owned_descriptor{descriptor}, {}, error});
-        });
+        }
+
+        supplied_socket& socket;
+        Executor executor;
+        connection_handoff::pointer attempt;
+        Handler handler;
+    };
+
+    template <class Handler>
+    void dial(host_and_port const& at, Handler handler) {
+        attempt_ = new connection_handoff;
+        attempt_->attach(
+            boost::intrusive_ptr{new dial_receiver<Handler>{*this, std::move(handler)}});
+        (*dial_)(to_text(at), dial_done{attempt_});
     }
 
-    dial_function const* dial_;
-    std::shared_ptr<connection_handoff> attempt_;
+    Dial const* dial_;
+    connection_handoff::pointer attempt_;
     std::string already_read_;
 };
 
@@ -98,20 +110,12 @@ public:
     explicit supplied_listener(Owner& owner) : owner_{owner} {}
 
     failure open(std::string const& advertised) {
-        if (!owner_.options().dial)
+        if (is_null(owner_.options().dial))
             return {errc::option_invalid, "dial: must be set to a function that connects to peers"};
         if (parse_places(advertised).empty())
             return {errc::option_invalid,
                     "advertise: must be set to the host:port at which your program accepts peers"};
-        auto const post = [this](supplied_connection c) {
-            boost::asio::post(owner_.executor(),
-                              [this, owner = share(), c = std::move(c)]() mutable {
-                                  auto socket = new_socket();
-                                  if (work_ && !socket.take(std::move(c)))
-                                      owner->on_accepted(std::move(socket));
-                              });
-        };
-        if (!handoff().attach(post))
+        if (!handoff().attach(boost::intrusive_ptr{new receiver{*this}}))
             return {errc::address_in_use,
                     "inbox: another running node has it; give each node its own connection_inbox"};
         work_.emplace(owner_.executor(), (Owner::timer_type::time_point::max)());
@@ -127,6 +131,25 @@ public:
     }
 
 private:
+    struct receiver : boost::intrusive_ref_counter<receiver> {
+        explicit receiver(supplied_listener& to) : listener{to} {}
+        void post(supplied_connection c) const { listener.post(std::move(c)); }
+
+        supplied_listener& listener;
+    };
+
+    void post(supplied_connection c) {
+        boost::asio::post(owner_.executor(), [this, owner = share(), c = std::move(c)]() mutable {
+            auto socket = new_socket();
+            if (work_ && !socket.take(std::move(c))) owner->on_accepted(std::move(socket));
+        });
+    }
+    template <class Dial>
+    static bool is_null([[maybe_unused]] Dial const& dial) {
+        if constexpr (std::is_constructible_v<bool, Dial const&> && !std::is_empty_v<Dial>)
+            return !dial;
+        else return false;
+    }
     boost::intrusive_ptr<Owner> share() { return &owner_; }
     connection_handoff& handoff() { return *owner_.options().inbox.handoff_; }
 

@@ -7,7 +7,6 @@
 
 #include <fcntl.h>
 #include <sys/socket.h>
-#include <unistd.h>
 #include <array>
 #include <cerrno>
 #include <cstddef>
@@ -28,29 +27,19 @@ class tunnel {
 public:
     /// Completes an attempt to dial. If the system has no sockets left, the attempt fails, and the
     /// tunnel is closed.
-    explicit tunnel(dial_done const& done) {
-        std::array ends{-1, -1};
-        if (open_pair(ends)) done({}, ends[1]);
-        else done({errno, std::generic_category()}, -1);
-        descriptor_ = ends[0];
-    }
+    explicit tunnel(dial_done const& done) : end_{open_pair(done)} {}
     /// Passes a peer's connection to the node. If that fails, for example because the node is not
     /// running, the tunnel is closed.
     explicit tunnel(connection_inbox const& inbox)
-        : tunnel{
-              [&](std::error_code, int end) { static_cast<void>(inbox.adopt_connection(end)); }} {}
-    tunnel(tunnel const&) = delete;
-    tunnel& operator=(tunnel const&) = delete;
-    ~tunnel() {
-        if (descriptor_ >= 0) ::close(descriptor_);
-    }
+        : end_{open_pair(
+              [&](std::error_code, int end) { static_cast<void>(inbox.adopt_connection(end)); })} {}
 
     /// Blocks until the node has sent something, and returns up to 64 KiB. Returns no bytes once
     /// the connection is closed.
     std::string read() const {
         std::array<char, std::size_t{64} << 10U> buffer;
         for (;;) {
-            auto const size = ::recv(descriptor_, buffer.data(), buffer.size(), 0);
+            auto const size = ::recv(end_.get(), buffer.data(), buffer.size(), 0);
             if (size >= 0) return {buffer.data(), static_cast<std::size_t>(size)};
             if (errno != EINTR) return {};
         }
@@ -58,34 +47,38 @@ public:
     /// Blocks until the bytes are queued for the node. Returns false if the connection is closed.
     bool write(std::string_view bytes) const {
         while (!bytes.empty()) {
-            auto const size = ::send(descriptor_, bytes.data(), bytes.size(), MSG_NOSIGNAL);
+            auto const size = ::send(end_.get(), bytes.data(), bytes.size(), MSG_NOSIGNAL);
             if (size >= 0) bytes.remove_prefix(static_cast<std::size_t>(size));
             else if (errno != EINTR) return false;
         }
         return true;
     }
     /// Ends the connection, and wakes `read` and `write`. The node still gets what was written.
-    void close() const { ::shutdown(descriptor_, SHUT_RDWR); }
+    void close() const { ::shutdown(end_.get(), SHUT_RDWR); }
 
     /// The socket, for an event loop to use in place of `read` and `write`. It stays the tunnel's,
     /// and is -1 if it could not be opened.
-    int descriptor() const { return descriptor_; }
+    int descriptor() const { return end_.get(); }
 
 private:
-    /// Sets `errno` and leaves both ends -1 if it fails.
-    static bool open_pair(std::array<int, 2>& ends) {
-        auto opened = ends;  // Linux writes numbers even if it fails
+    /// Returns one end of a new socket pair, and passes the other end, or the error, to `done`.
+    template <class Done>
+    static owned_descriptor open_pair(Done const& done) {
+        std::array ends{-1, -1};
 #if defined(SOCK_CLOEXEC) && !defined(__APPLE__)
-        if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, opened.data()) != 0) return false;
+        bool const is_open = ::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) == 0;
 #else
-        if (::socketpair(AF_UNIX, SOCK_STREAM, 0, opened.data()) != 0) return false;
-        for (int const end : opened) ::fcntl(end, F_SETFD, FD_CLOEXEC);
+        bool const is_open = ::socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) == 0;
+        for (int const end : ends)
+            if (is_open) ::fcntl(end, F_SETFD, FD_CLOEXEC);
 #endif
-        ends = opened;
-        return true;
+        owned_descriptor own{is_open ? ends[0] : -1};  // Linux writes numbers even if it fails
+        if (is_open) done({}, ends[1]);
+        else done({errno, std::generic_category()}, -1);
+        return own;
     }
 
-    int descriptor_ = -1;
+    owned_descriptor end_;
 };
 
 }  // namespace quorate::inline v1::transports

@@ -26,7 +26,7 @@ using networks = std::tuple<quorate_test::program_ports, quorate_test::program_s
 
 template <class Protocol>
 struct policies_over : default_policies {
-    using transport = transports::supplied<Protocol>;
+    using transport = quorate_test::any_supplied<Protocol>;
 };
 using own_node = threaded_node<numbers, policies_over<transports::tcp>>;
 

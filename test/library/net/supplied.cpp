@@ -20,16 +20,17 @@
 BOOST_AUTO_TEST_SUITE(net_supplied)
 
 using namespace net_test;
+using quorate_test::any_supplied;
 using quorate_test::program_ports;
 using quorate_test::program_streams;
 
 namespace {
 
-using own_station = station_of<supplied<>>;
+using own_station = station_of<any_supplied<>>;
 
 template <class Protocol = tcp>
 auto attached(auto& network, typename Protocol::options const& base = quick()) {
-    typename supplied<Protocol>::options o{base};
+    typename any_supplied<Protocol>::options o{base};
     network.attach(o);
     return o;
 }
@@ -38,10 +39,10 @@ auto attached(auto& network, typename Protocol::options const& base = quick()) {
 struct manual_dialling {
     std::vector<std::string> addresses;
     std::vector<dial_done> attempts;
-    supplied<>::options options{quick(), [this](std::string const& address, dial_done done) {
-                                    addresses.push_back(address);
-                                    attempts.push_back(std::move(done));
-                                }};
+    any_supplied<>::options options{quick(), [this](std::string const& address, dial_done done) {
+                                        addresses.push_back(address);
+                                        attempts.push_back(std::move(done));
+                                    }};
     std::optional<io_context> ctx{std::in_place};
 
     manual_dialling() {
@@ -60,7 +61,7 @@ BOOST_AUTO_TEST_CASE(a_shared_port_and_tunnels_pass_the_conformance_suite) {
     program_ports ports;
     program_streams streams;
     for (bool const tunnels : {false, true})
-        for (auto const& finding : testing::transport_suite<supplied<>>(
+        for (auto const& finding : testing::transport_suite<any_supplied<>>(
                  [&] { return tunnels ? attached(streams) : attached(ports); }, 60s))
             BOOST_ERROR(finding);
 }
@@ -72,9 +73,9 @@ BOOST_AUTO_TEST_CASE(tls_checks_certificates_on_a_shared_port) {
     auto const secure = [&](std::uint64_t id, tls_mode mode) {
         return attached<tls>(ports, {quick(), mode, tls_credentials{ca.of_node(id)}});
     };
-    station_of<supplied<tls>> a{ctx, identity(1), secure(1, tls_mode::both)};
-    station_of<supplied<tls>> b{ctx, identity(2), secure(2, tls_mode::only)};
-    station_of<supplied<tls>> misnamed{ctx, identity(3), secure(5, tls_mode::only)};
+    station_of<any_supplied<tls>> a{ctx, identity(1), secure(1, tls_mode::both)};
+    station_of<any_supplied<tls>> b{ctx, identity(2), secure(2, tls_mode::only)};
+    station_of<any_supplied<tls>> misnamed{ctx, identity(3), secure(5, tls_mode::only)};
     own_station plain{ctx, identity(4), attached(ports)};
     a.end.connect({2}, b.at());
     BOOST_TEST(exchange(ctx, a, b, 1, 2));
@@ -143,6 +144,7 @@ BOOST_FIXTURE_TEST_CASE(late_completions_and_connections_are_closed, manual_dial
     ctx.reset();
     BOOST_TEST(!queued.write("q"));
     BOOST_TEST(!tunnel{attempts[1]}.write("q"));
+    BOOST_TEST(!tunnel{dial_done{}}.write("q"));
     BOOST_TEST(!tunnel{options.inbox}.write("q"));
 }
 
@@ -156,7 +158,7 @@ BOOST_FIXTURE_TEST_CASE(an_idle_endpoint_keeps_its_context_running, manual_diall
 }
 
 BOOST_FIXTURE_TEST_CASE(misuse_is_refused_by_name, manual_dialling) {
-    auto const start = [&](supplied<>::options const& o) {
+    auto const start = [&](any_supplied<>::options const& o) {
         recorder seen;
         return decltype(own_station::end){ctx->get_executor(), o, seen}.listen(identity(1)).text;
     };
