@@ -100,6 +100,12 @@ consteval bool check_folder_state() {
     return true;
 }
 
+/// Whether a machine reads states of other versions than its own.
+template <class Machine>
+concept loads_older = requires(Machine& fresh, reader& in, std::uint32_t v) {
+    fresh.load(in, v);
+} || (saves_files<Machine> && folder_state<Machine>::takes_version);
+
 /// Replaces timing::machine_clock in a machine without time.
 struct no_clock {
     static cluster_time now() { return {}; }

@@ -14,6 +14,7 @@
 #include <quorate/machines/adapted.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/finding_list.hpp>
+#include <quorate/testing/piece_source.hpp>
 #include <quorate/testing/saved_state.hpp>
 #include <quorate/testing/time_stamps.hpp>
 #include <quorate/timing/access.hpp>
@@ -63,8 +64,8 @@ private:
     using time = timing::access<machine>;
     using result = typename machine::result;
     using state = saved_state<machine>;
-    using outcome =
-        std::pair<bytes, state>;  ///< the results of all commands, and the state after them
+    /// The results of all commands, and the state after them.
+    using outcome = std::pair<bytes, state>;
     static constexpr bool is_in_place = in_place_machine<machine>;
     static constexpr bool counts_payload =
         requires(machine& m) { m.commit(machine_position{}, m.payload_bytes()); };
@@ -186,8 +187,7 @@ private:
                    machines::saves_files<typename state::own>
                        ? "save_files: the files must not change while the machine commits"
                        : "freeze: the frozen value must keep its state while the machine commits "
-                         "or is "
-                         "replaced");
+                         "or is replaced");
         } else action();
     }
 
@@ -195,14 +195,12 @@ private:
     struct crashing_source {
         durable_machine_probe& probe;
         state const& snapshot;
-        bytes_view rest = snapshot.bytes;
+        piece_source pieces{snapshot.bytes, 1 + snapshot.bytes.size() / 32};
 
         static bytes_view next(void* self) {
             auto& s = *static_cast<crashing_source*>(self);
             s.probe.crash_in_load(s.snapshot);
-            auto const size =
-                std::min<std::size_t>(s.rest.size(), 1 + s.snapshot.bytes.size() / 32);
-            return std::exchange(s.rest, s.rest.subspan(size)).first(size);
+            return piece_source::next(&s.pieces);
         }
     };
     /// (rule: loads-in-place-restart)
@@ -309,9 +307,7 @@ private:
         record_ = put_record(m);
         if (!is_in_place) state_ = save(m);
         if constexpr (time::is_timed) time_ = time::status(m);
-        if constexpr (requires { m.commit(committed_, large); })
-            m.commit(committed_, ++payload_bytes_);
-        else m.commit(committed_);
+        machines::commit(m, committed_, ++payload_bytes_);
         if (is_in_place) state_ = save(m);
         else expect(save(m) == state_, "commit: must not change the state");
     }

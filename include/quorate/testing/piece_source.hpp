@@ -20,8 +20,7 @@ class piece_source {
 public:
     piece_source(bytes_view all, std::size_t piece_bytes) : rest_{all}, piece_(piece_bytes) {}
     reader open() { return reader{{this, &next, rest_.size()}}; }
-
-private:
+    /// For a source that wraps this one.
     static bytes_view next(void* self) {
         auto& s = *static_cast<piece_source*>(self);
         auto const size = std::min(s.piece_.size(), s.rest_.size());
@@ -31,6 +30,7 @@ private:
         return bytes_view{s.piece_}.first(size);
     }
 
+private:
     bytes_view rest_;
     std::vector<std::byte> piece_;
 };

@@ -223,8 +223,7 @@ public:
                              ? "save_files: the files must not change afterwards; copy those that "
                                "the store modifies"
                              : "freeze: the frozen value must save the state at the time of "
-                               "freeze, whatever "
-                               "is applied later");
+                               "freeze, whatever is applied later");
             if (!same) return;  // what it shares with the machine must not be touched any more
             if (is_in_place) still.reset();  // a node ends its saves before it loads or stops
             m.reset();
@@ -340,10 +339,7 @@ private:
         expect(save(m) == saved_.back(), what);
     }
     machine renew([[maybe_unused]] machine const& initial) {
-        if constexpr (requires(declared const& m) {
-                          { m.fresh() } -> std::same_as<declared>;
-                      })
-            return initial.fresh();
+        if constexpr (machines::makes_fresh<declared>) return static_cast<machine>(initial.fresh());
         else return make_();
     }
     static bool has_data(own const& m) {
@@ -378,15 +374,10 @@ private:
         end_turn(m);
         return in.done();
     }
-    static constexpr bool takes_version() {
-        if constexpr (machines::saves_files<declared>)
-            return machines::folder_state<declared>::takes_version;
-        else return requires(declared& d, reader& in) { d.load(in, std::uint32_t{}); };
-    }
     void reload_at(std::uint32_t level) {
         auto const version = machines::version_at<declared>(level);
         constexpr auto newest = machines::version_of<declared>();
-        expect(version == newest || (version < newest && takes_version()),
+        expect(version == newest || (version < newest && machines::loads_older<declared>),
                "snapshot_version_at: must not exceed snapshot_version, and an older version needs "
                "load(reader&, std::uint32_t)");
         auto m = std::optional<machine>{make_()};

@@ -93,12 +93,6 @@ failure save_machine(Saved const& machine, writer& out) {
                         });
 }
 
-/// Whether a machine reads states of other versions than its own.
-template <class Machine>
-concept loads_older = requires(Machine& fresh, reader& in, std::uint32_t v) {
-    fresh.load(in, v);
-} || (machines::saves_files<Machine> && machines::folder_state<Machine>::takes_version);
-
 [[gnu::cold]] inline failure unknown_state_version(std::uint32_t version, std::uint32_t newest,
                                                    unsigned release) {
     unsigned const saved = machines::release_in(version);
@@ -126,7 +120,7 @@ failure check_state_version(std::uint32_t version) {
         if (machines::has_time<typename declared::command>) version &= ~timing::version_bit;
         if (release != 1 && machines::release_in(version) <= release)
             version &= ~machines::release_bits;
-        if (version == newest || (version < newest && loads_older<declared>)) return {};
+        if (version == newest || (version < newest && machines::loads_older<declared>)) return {};
         return unknown_state_version(version, newest, release);
     }
 }
@@ -147,7 +141,7 @@ failure load_machine(Machine& fresh, reader& in, std::uint32_t version) {
     codecs::field_access::reads_state(in) = true;
     auto bad = call_machine([] { return "loaded a state"; },
                             [&] {
-                                if constexpr (loads_older<Machine>)
+                                if constexpr (machines::loads_older<Machine>)
                                     if (version < machines::version_of<Machine>())
                                         return fresh.load(in, version);
                                 fresh.load(in);
