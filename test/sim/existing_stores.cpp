@@ -175,30 +175,40 @@ private:
     setting setting_;
 };
 
-/// Crashes a node in each file operation of the phase. The setting changes with each step, unless
-/// QUORATE_LONG asks for all steps in all settings.
+/// Crashes a node in each file operation of the phase. With `is_fixed`, all runs are equal until
+/// their crash. Otherwise the setting changes with each step. Returns the number of runs.
+template <class Machine>
+std::uint64_t crash_at_each_step(phase when, sim::crash kind, setting const& first, bool is_fixed) {
+    std::uint64_t runs = 0;
+    // Some settings need more steps than others.
+    for (int misses = 0; misses < (is_fixed ? 1 : 4); ++runs) {
+        auto const step = runs * test::stride;
+        setting s{first.seed + (is_fixed ? 0 : 5 * step)};
+        s.is_on_demand = first.is_on_demand;
+        crash_run<Machine> r{s};
+        misses = r.run(when, step, kind) ? 0 : misses + 1;
+        BOOST_REQUIRE_MESSAGE(!r.c.failed(),
+                              "QUORATE_FIRST_SEED=" << first.seed << ", step " << step
+                                                    << (kind == sim::crash::power ? ", power" : "")
+                                                    << (s.is_on_demand ? ", on demand: " : ": ")
+                                                    << r.c.oracle().violation());
+    }
+    return runs;
+}
+/// QUORATE_LONG asks for all steps in each setting, or in QUORATE_SEEDS of them.
 template <class Machine>
 void sweep(phase when, bool is_on_demand) {
-    auto const rounds = test::from_environment("QUORATE_LONG", 0) != 0 ? setting::count : 1;
+    bool const is_long = test::from_environment("QUORATE_LONG", 0) != 0;
+    auto const seeds = is_long ? test::from_environment("QUORATE_SEEDS", setting::count) : 1;
     auto const first = test::from_environment("QUORATE_FIRST_SEED", 1);
-    for (auto seed = first; seed < first + rounds; ++seed)
-        for (auto const kind : {sim::crash::process, sim::crash::power}) {
-            std::uint64_t step = 0;
-            // Some settings need more steps than others.
-            for (int misses = 0; misses < 4; step += test::stride) {
-                setting s{seed + 5 * step};
-                s.is_on_demand = is_on_demand;
-                crash_run<Machine> r{s};
-                misses = r.run(when, step, kind) ? 0 : misses + 1;
-                BOOST_CHECK_MESSAGE(
-                    !r.c.failed(),
-                    "QUORATE_FIRST_SEED="
-                        << seed << ", step " << step << (kind == sim::crash::power ? ", power" : "")
-                        << (is_on_demand ? ", on demand: " : ": ") << r.c.oracle().violation());
-                if (r.c.failed()) return;
-            }
-            BOOST_TEST_MESSAGE(step << " steps");
-        }
+    std::uint64_t runs = 0;
+    for (auto seed = first; seed < first + std::min(seeds, setting::count); ++seed) {
+        setting s{seed};
+        s.is_on_demand = is_on_demand;
+        for (auto const kind : {sim::crash::process, sim::crash::power})
+            runs += crash_at_each_step<Machine>(when, kind, s, is_long);
+    }
+    BOOST_TEST_MESSAGE(runs << " runs");
 }
 template <class... Machine>
 void sweep_each(phase when) {
