@@ -525,7 +525,7 @@ private:
             says_.tell(events::state_changed{life_.state(), pump_.bad(), options_.id});
         for (action const a : actions) obey(a);
     }
-    void obey(action a) {
+    [[gnu::cold]] void obey(action a) {
         switch (a) {
             case action::nothing: return;
             case action::open_store: {
@@ -576,7 +576,7 @@ private:
         calls_.end_start(errc::ok, std::move(report));
         if (life_.at() == stage::meeting) look_for_members();
     }
-    void take_part() {
+    [[gnu::cold]] void take_part() {
         network_.bind_cluster(identity_.cluster());
         inform("joined cluster " + to_text(identity_.cluster()));
         // A node without a configuration has no use for a forwarded write or a chunk.
@@ -665,7 +665,7 @@ private:
         return voters.has_witness() && voters.elects(answers) &&
                !voters.elects([&](auto at) { return answers(at) && !voters.is_witness(at); });
     }
-    void end_operations() {
+    [[gnu::cold]] void end_operations() {
         says_.leave();
         waiters_.end_all(not_running(pump_.bad()), pump_.raft());
         admin_.end();

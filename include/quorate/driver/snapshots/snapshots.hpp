@@ -86,7 +86,7 @@ public:
     }
 
     /// Loads the machine, behind the opening of the log and where that runs.
-    failure restore(recovered_log& log) {
+    [[gnu::cold]] failure restore(recovered_log& log) {
         auto& progress = says_.board().opening();
         return guarded("the snapshot store", [&] {
             auto bad = shelf_.restore(log, machine_.hosted(), progress, options_.replace_data);
@@ -173,7 +173,7 @@ public:
         if (lender_) lender_->cancel(id);
     }
     /// The node stops. If it was still being opened, this ends soon.
-    void end() {
+    [[gnu::cold]] void end() {
         is_stopped_ = true;
         says_.board().opening().must_end = true;
         if (maker_) maker_->stop();
@@ -449,7 +449,7 @@ private:
         if (now != shown()) says_.board().set(&node_status::snapshots, std::move(now));
     }
     /// `what`: what was tried in vain.
-    void tell_failure(char const* what, failure const& bad, duration pause) {
+    [[gnu::cold]] void tell_failure(char const* what, failure const& bad, duration pause) {
         failure_.get_or_make() = {bad.code, what + bad.text};
         next_try_ = pump_.now() + pause;
         says_.notice(failure_->text + "; retrying in " + in_seconds(pause));
@@ -550,7 +550,7 @@ private:
         auto const until = sender_.get_or_make(shelf_, options_).take(m, pump_.now());
         schedule_.sends(std::get<messages::chunk_request>(m.body).snapshot, until);
     }
-    void leave_slowest() {
+    [[gnu::cold]] void leave_slowest() {
         auto const slow =
             pump_.step([&](auto& core, auto&) { return core.leave_slowest(pump_.now()); });
         if (!slow) return;
