@@ -15,7 +15,8 @@
 #include <vector>
 #include "../own_quorum/primary_plus_one.hpp"  // a quorum is node 1 and any other node
 
-using namespace quorate;
+using quorate::bytes_view, quorate::failure, quorate::instant, quorate::log_index, quorate::node_id;
+using quorate::raw_node, quorate::raw_options, quorate::raw_recovery;
 using blob = std::vector<std::byte>;
 using network = std::vector<std::pair<node_id, blob>>;
 
