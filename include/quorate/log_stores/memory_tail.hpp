@@ -90,13 +90,13 @@ public:
         if (run == begin || i <= base_ || i > last_ || entries_max == 0) return 0;
         std::uint64_t bytes = 0;
         for (--run; run != runs_.end() && count < entries_max; ++run) {
-            auto const part =
+            auto part =
                 fitting(*run, i + count, entries_max - count, bytes_max - bytes, count == 0);
             if (part.count == 0) break;
             count += part.count;
             bytes = std::min(bytes_max, bytes + part.bytes.size());
             auto const whole = part.last() == run->last();
-            out.push_back(part);
+            out.push_back(std::move(part));
             if (!whole) break;
         }
         return count;

@@ -3,6 +3,7 @@
 #ifndef QUORATE_RAW_FRAME_HPP
 #define QUORATE_RAW_FRAME_HPP
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -10,7 +11,6 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/entry_run.hpp>
-#include <utility>
 #include <vector>
 
 /// What the messages, records and snapshot headers of a raw node share (doc/formats/raw_node.md).
@@ -60,24 +60,28 @@ inline member_id read_member(reader& in) { return {in.number<node_id>(), in.uuid
 /// Frames that wait for `flush`, each with a number. Its memory is reused.
 class frame_queue {
 public:
-    std::size_t size() const { return waiting_.items.size(); }
+    std::size_t size() const { return batches_[waiting_].items.size(); }
 
     /// Write a frame here, and then call `push`.
-    writer& buffer() { return waiting_.bytes; }
-    void push(std::uint64_t number) { waiting_.items.push_back({number, waiting_.bytes.size()}); }
+    writer& buffer() { return batches_[waiting_].bytes; }
+    void push(std::uint64_t number) {
+        batches_[waiting_].items.push_back({number, buffer().size()});
+    }
 
     /// Calls `f(number, bytes)` for each frame. What `f` pushes waits for the next call.
     template <class F>
     void drain(F f) {
-        if (waiting_.items.empty()) return;
-        std::swap(waiting_, leaving_);
+        auto& leaving = batches_[waiting_];
+        if (leaving.items.empty()) return;
+        waiting_ ^= 1U;
         std::size_t begin = 0;
-        for (auto const& [number, end] : leaving_.items) {
-            f(number, leaving_.bytes.view().subspan(begin, end - begin));
+        for (auto const& [number, end] : leaving.items) {
+            f(number, leaving.bytes.view().subspan(begin, end - begin));
             begin = end;
         }
-        leaving_.items.clear();
-        leaving_.bytes.clear();
+        leaving.items.clear();
+        leaving.bytes.clear();
+        if (size() == 0) waiting_ ^= 1U;  // that buffer is still in the processor's cache
     }
 
 private:
@@ -89,8 +93,8 @@ private:
         writer bytes;
         std::vector<item> items;
     };
-    batch waiting_;
-    batch leaving_;
+    std::array<batch, 2> batches_;
+    std::size_t waiting_ = 0;  // the other batch is empty, except during `drain`
 };
 
 }  // namespace quorate::inline v1::raw

@@ -149,6 +149,8 @@ public:
         obey({}, {});
     }
 
+    void applied(log_index upto) { raft_.applied(upto); }
+
     void loaded(std::uint64_t key, bytes_view record) {
         auto const wanted = loader_.wanted();
         if (auto bad = loader_.add(key, record, raft_.self().store)) return fail(std::move(bad));
@@ -182,6 +184,7 @@ public:
 
     void replicate() {
         if (auto const token = requests_.take_read_token()) raft_.read(token, now_, effects_);
+        else if (!leads() && !commit_waits_ && unserved_.empty()) return;
         for (bool has_more = true; has_more && !error_;) {
             raft_.replicate(effects_, commit_may_wait_);
             commit_waits_ = effects_.commit_waits;

@@ -94,7 +94,7 @@ public:
             }
         }
         if (p.error() || must_restore_) return;
-        if (before != applied_) p.step([&](auto& raft, auto&) { raft.applied(applied_); });
+        if (before != applied_) p.applied(applied_);
         p.log().cache().release(std::min(applied_, p.raft().held_by_all()));
         if (compact_at_ <= p.now() && snapshot_.index <= applied_) compact(p);
     }
