@@ -18,7 +18,7 @@ if(WIN32)  # these use calls of POSIX
         unit/example_quoratectl/*.cpp
         unit/testing/state_machine_suite*.cpp unit/testing/codec_suite*.cpp
         unit/testing/machine_forms.cpp
-        library/crash/allocations.cpp library/node/allocations.cpp)
+        library/crash/allocations.cpp library/node/allocations.cpp library/raw/allocations.cpp)
     list(APPEND elsewhere unit/service/process/service_manager.cpp
         unit/service/process/log_line.cpp)
     list(APPEND elsewhere unit/service/page/style.cpp)  # it would need the DLL of OpenSSL
@@ -299,7 +299,7 @@ endforeach()
 quorate_fuzz(http LINK ${json})
 quorate_fuzz(json LINK ${json})
 
-foreach(name bench catch_up commit_index frozen_store growth kv_floor restart service)
+foreach(name bench catch_up commit_index frozen_store growth kv_floor raw_node restart service)
     quorate_bench(${name})
 endforeach()
 quorate_bench(admin quorate::compiled quorate::service)

@@ -322,6 +322,13 @@ run_arm64() { # 40: builds programs for Linux on arm64, and runs them under qemu
     check test_platforms linux-arm64
 }
 
+# === raw_speed: the speed of raw_node
+
+run_raw_speed() { # 10: the aim of twice the rate of etcd/raft and raft-rs; needs Go and Cargo
+    check packages_install protoc && built gcc-release bench_raw_node &&
+        check test/bench/raw_node.py build/gcc-release/bin/bench_raw_node
+}
+
 # === bench: speed
 
 run_bench() { # 40: the benchmarks build, and watches, imports and deadlines meet their targets

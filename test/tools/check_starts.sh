@@ -24,7 +24,8 @@ compiles() {
 
 start_scripts() {
     local script
-    for script in test/bench/{groups,deadlines,importing,watches}.py test/servers/autopilot/run \
+    for script in test/bench/{groups,deadlines,importing,raw_node,watches}.py \
+        test/servers/autopilot/run \
         "$groups"/{levels,large_state,disk_space,repair,large_store,database_faults}.py; do
         python3 -B "$script" --help >/dev/null || return
     done
@@ -86,9 +87,9 @@ start_mutants() {
             -Itest -xc++ test/base_engines.hpp -include quorate/service/client/outcome.hpp
 }
 
-start_dragonboat() { # gofmt parses the files, and downloads nothing
+start_go_peers() { # gofmt parses the files, and downloads nothing
     hash gofmt || return 77
-    [ -z "$(gofmt -l test/bench/dragonboat 2>&1)" ]
+    [ -z "$(gofmt -l test/bench 2>&1)" ]
 }
 
 start_manual() { # the pages of the book are made, but Sphinx does not read them

@@ -31,8 +31,9 @@ MYPY = ROOT / "build/mypy"
 PATHS = ["TEST_DIR", "KV_BINARY", "KV_CLIENT_BINARY", "KV_CTL_BINARY", "KV_ROCKSDB_BINARY",
          "ORDER_SERVER_BINARY", "STOCK_BINARY", "STOCK_CLIENT_BINARY", "SCRIPTS_BINARY",
          "PRELOADED_BINARY"]
-# These replace system calls, as a benchmark and a test of nodes do. So they are read apart.
-PRELOADED = files_matching("test/servers/devices/faulty_system.cpp", "test/tools/huge_pages.cpp")
+# These replace system calls or operator new, as other files do. So they are read apart.
+PRELOADED = files_matching("test/servers/devices/faulty_system.cpp", "test/tools/huge_pages.cpp",
+                           "test/library/raw/allocations.cpp")
 # These sources are read with the headers: the global names of the benchmarks conflict with those of
 # tests, and only the simulated engine instantiates some templates of the simulator.
 WITH_HEADERS = files_matching("test/bench/", "test/support/simulated_engine.cpp")

@@ -21,6 +21,7 @@ packages_of() { # packages_of GROUP...
     clients) echo libhiredis-dev nodejs node-redis ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
     notes) echo librocksdb-dev libuv1-dev libprotobuf-dev protobuf-compiler ;;
+    protoc) echo protobuf-compiler ;;
     sqlite) echo libsqlite3-dev ;;
     stores) echo librocksdb-dev ;;
     grpc) echo libgrpc++-dev libprotobuf-dev protobuf-compiler-grpc ;;
