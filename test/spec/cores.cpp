@@ -20,7 +20,7 @@
 #include <quorate/sim/random.hpp>
 #include <spec/trace.hpp>
 #include <string>
-#include <support/lawful_rules.hpp>
+#include <support/drawn_systems.hpp>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -44,7 +44,7 @@ public:
             return entry_facts{e.term, is_blanked ? 0 : e.payload, e.configuration != nullptr};
         };
         return out.log(n.self, disk.log, size, facts,
-                       [&](model::model_entry const& e) { describe(*e.configuration); });
+                       [&](model::model_entry const& e) { out.configuration(*e.configuration); });
     }
     std::uint64_t name(node const& n, model::image const& disk) {
         return name(n, disk, disk.log.size());
@@ -107,25 +107,6 @@ private:
         std::uint64_t log = 0;
         quorate::log_index commit{};
     };
-
-    /// Asks the quorum systems themselves, so that a mistake in the core's counting cannot hide.
-    void describe(model::configuration const& c) {
-        std::map<quorate::member_id, quorate::member_number> members;
-        c.for_each_member([&](auto const& m) { members[m.who] = m.number; });
-        auto const by = [&c](bool is_election) {
-            return [&c, is_election](auto has) {
-                auto const decides = [&](model::electorate const& e) {
-                    auto const slots = quorate::slots_where(e.quorum, [&](quorate::node_id id) {
-                        auto const* const m = e.find(id);
-                        return m && has(m->who);
-                    });
-                    return is_election ? e.quorum.elects(slots) : e.quorum.commits(slots);
-                };
-                return decides(c.current) && (!c.joint || decides(*c.target));
-            };
-        };
-        out.configuration(members, by(false), by(true));
-    }
 
     std::map<quorate::member_id, traced_state> seen_;
     std::uint64_t payloads_ = 0;
@@ -235,7 +216,8 @@ private:
         } else if (leads && what < 10) {
             act(n).propose(1 + static_cast<std::uint32_t>(dice_.below(2)), now_);
         } else if (leads && what < 15) {
-            if (auto const system = draw_system()) act(n).change(electorate(*system), now_);
+            if (auto const system = quorate_test::draw_system<Terms>(dice_, nodes_.size()))
+                act(n).change(electorate(*system), now_);
         } else if (leads) {
             act(n).transfer(any().self.id, now_);
         }
@@ -286,37 +268,6 @@ private:
         host_.out.line("loss", {host_.out.node(n.self), host_.name(n, disk)});
     }
 
-    ids draw_nodes() {
-        ids some;
-        for (auto const& n : nodes_)
-            if (dice_.chance(2, 3)) some.push_back(n.self.id);
-        return some;
-    }
-    /// Many of these systems are unlawful, and the core must reject them.
-    std::optional<model::any_system> draw_system() {
-        auto const voters = draw_nodes();
-        if (voters.empty()) return std::nullopt;
-        auto const count = [&] {
-            return static_cast<std::uint32_t>(1 + dice_.below(voters.size()));
-        };
-        auto const kind = dice_.below(5);
-        if (kind == 0) return quorate::majority{voters};
-        if (kind == 1) return quorate::sets::make(std::vector{voters, draw_nodes(), draw_nodes()});
-        if (kind == 2) return draw_table();
-        auto const commit = count();
-        return quorate::flexible::make(voters, {commit, count()});
-    }
-    /// Any commit quorums of the first four nodes, with all election quorums that they allow.
-    model::any_system draw_table() {
-        static auto const three = quorate_test::closed_rules(3);
-        static auto const four = quorate_test::closed_rules(4);
-        std::uint32_t const size = nodes_.size() == 3 ? 3 : 4;
-        auto const& rules = size == 3 ? three : four;
-        auto const commit = rules[dice_.below(rules.size())];
-        auto const elect = quorate_test::dual_rule(commit, size);
-        return quorate_test::any_rule{size, commit,
-                                      Terms::elections_must_meet ? elect & commit : elect};
-    }
     /// The voters of a system with their present stores, and now and then a learner.
     model::electorate electorate(model::any_system const& system) {
         model::electorate e{system, {}};

@@ -9,6 +9,7 @@
 #include <iostream>
 #include <map>
 #include <quorate/message.hpp>
+#include <quorate/quorum_system.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <utility>
@@ -108,6 +109,26 @@ public:
         line("numbers", numbers);
         line("commit_quorums", minimal_sets(all, commits));
         line("election_quorums", minimal_sets(all, elects));
+    }
+
+    /// Asks the quorum systems themselves, so that a mistake in the core's counting cannot hide.
+    template <class Configuration>
+    void configuration(Configuration const& c) {
+        std::map<quorate::member_id, quorate::member_number> members;
+        c.for_each_member([&](auto const& m) { members[m.who] = m.number; });
+        auto const by = [&c](bool is_election) {
+            return [&c, is_election](auto has) {
+                auto const decides = [&](auto const& e) {
+                    auto const slots = quorate::slots_where(e.quorum, [&](quorate::node_id id) {
+                        auto const* const m = e.find(id);
+                        return m && has(m->who);
+                    });
+                    return is_election ? e.quorum.elects(slots) : e.quorum.commits(slots);
+                };
+                return decides(c.current) && (!c.joint || decides(*c.target));
+            };
+        };
+        configuration(members, by(false), by(true));
     }
 
     /// Call for each message that leaves a node.

@@ -83,6 +83,7 @@ rest() {
             check has_engines 2 "$build" sanitized
         done
     built clang spec_cores && check follows_spec build/clang/bin/spec_cores 1 100
+    built clang raw_runs && check follows_spec build/clang/bin/raw_runs 101 20
     finish
     check has_one_vtable build/demo/bin/kv
     check has_engines 10 clang rest

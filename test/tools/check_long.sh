@@ -110,6 +110,17 @@ run_proof() { # 45: the proof with other seeds and without each guard, and 21,00
     built demo spec_nodes && check side_by_side traces_of_nodes 1 -- traces_of_nodes 501
 }
 
+raw_seeds() { QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) $demo/raw_runs; }
+raw_traces() { # raw_traces FIRST_SEED
+    follows_spec $demo/raw_runs "$1" 1000 {begin,confirm,release}_read lose_entries report_loss \
+        end_repair
+}
+run_raw_nodes() { # 10: raw nodes with 20,000 seeds, and the traces of 2,000 more
+    built demo raw_runs || return
+    check side_by_side raw_seeds 3001 -- raw_seeds $((3001 + long_seeds / 2))
+    check side_by_side raw_traces 1001 -- raw_traces 2001
+}
+
 # === servers: services, clients, tools and examples
 
 with_prometheus() { # with_prometheus COMMAND...

@@ -9,6 +9,7 @@
 #include <quorate/testing/laws/leaders.hpp>
 #include <quorate/testing/laws/promises.hpp>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -31,6 +32,9 @@ public:
         if (auto bad = laws::one_vote_per_term(ballot, now); !bad.empty()) return bad;
         if (protocol.log().is_ballot_durable()) ballot = now;
 
+        // The rest takes long, and has nothing new to say in most turns.
+        std::tuple const facts{now.term, protocol.leads(), raft.commit()};
+        if (std::exchange(checked_[raft.self()], facts) == facts) return {};
         auto const base = raft.base().index;
         std::vector<entry> log(base.value);
         for (auto i = next(base); i <= raft.last_index(); i = next(i))
@@ -69,6 +73,7 @@ private:
 
     laws::committed_log<entry> committed_;
     std::map<member_id, quorate::ballot> ballots_;  // as reported durable
+    std::map<member_id, std::tuple<term, bool, log_index>> checked_;
     std::map<term, laws::reign> leaders_;
     std::map<log_index, std::string> states_;
 };

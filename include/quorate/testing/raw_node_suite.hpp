@@ -280,7 +280,8 @@ private:
                                           "flush, durable, load and fetch_snapshot"}));
     }
 
-    /// A later record proves that the damaged one was durable. The program may refuse to start, repair the record, or empty its storage.
+    /// A later record proves that the damaged one was durable. The program may refuse to start,
+    /// repair the record, or empty its storage.
     void expect_damage_is_noticed(host& h) {
         if (!finding_.empty()) return;
         auto const key = h.durable_before[h.reported.key];
