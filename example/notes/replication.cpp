@@ -52,6 +52,7 @@ struct machine {
 
     // A snapshot is a checkpoint.
     fs::path staging_directory() const { return data->directory / "staging"; }
+    static bool is_immutable_file(fs::path const& name) { return name.extension() == ".sst"; }
     void save_files(fs::path const& folder) const {
         rocksdb::Checkpoint* checkpoint = nullptr;
         check(rocksdb::Checkpoint::Create(data->db.get(), &checkpoint));
@@ -93,7 +94,8 @@ void serve_replicated(std::string const& port, store& data, Settings const& sett
     }
 
     quorate::threaded_node<machine> node{options, machine{&data}};
-    quorate::admin_server const admin{node, {.listen = settings.admin()}};
+    quorate::admin_options const admin_options{.listen = settings.admin()};
+    quorate::admin_server const admin{node, admin_options};
     quorate::autopilot pilot{node, {.stable_after = std::chrono::seconds{3}}};
     std::vector<quorate::first_member> members;
     for (auto const& m : settings.members())

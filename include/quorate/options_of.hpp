@@ -19,6 +19,10 @@ struct source_of {
     using type = typename Store::source;
 };
 
+namespace snapshot_stores {
+struct system_range_functions;
+}
+
 }  // namespace quorate::inline v1
 
 #endif

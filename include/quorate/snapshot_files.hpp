@@ -7,9 +7,13 @@
 #include <cstdint>
 #include <filesystem>
 #include <quorate/codecs/reader.hpp>
+#include <quorate/log_stores/system_files.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/machines/staged_folder.hpp>
+#include <quorate/optional_members.hpp>
+#include <quorate/snapshot_stores/range_writer.hpp>
 #include <quorate/state_machine.hpp>
+#include <string>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -31,6 +35,9 @@ namespace quorate::inline v1 {
 ///   load. It must belong to this machine alone, and be on its store's file system, but outside
 ///   what `load_files` replaces. The node creates it.
 /// - `has_data() const`: see `in_place_machine`.
+/// - `static bool is_immutable_file(path)` is optional, and may be called on any thread. It gets a
+///   file's name without its folder, and returns true if the store never writes to or truncates
+///   that file, even after `load_files`. Snapshots then share the file through a hard link.
 ///
 /// Only names and contents are kept, no permissions or times. The folder of a durable machine may
 /// contain its position. States are compared only if the machine has `state_digest`.
@@ -59,14 +66,36 @@ struct folder_state {
         m.load_files(folder, std::uint32_t{});
     };
 
+    static constexpr bool links_files = requires(std::filesystem::path const& name) {
+        { M::is_immutable_file(name) } -> std::same_as<bool>;
+    };
+
+    static bool is_immutable([[maybe_unused]] std::filesystem::path const& name) {
+        if constexpr (links_files) {
+            return M::is_immutable_file(name);
+        } else {
+            QUORATE_WARN_IF_DECLARED(M, is_immutable_file,
+                                     "state_machine: is_immutable_file is ignored; it must be "
+                                     "public static bool is_immutable_file(path const&)");
+            return false;
+        }
+    }
+#ifndef _WIN32  // where a store may keep others from opening or deleting its files
+    static bool link(log_stores::system_files& /*files*/, char const* from, std::string const& to) {
+        return try_hard_link(from, to);
+    }
+    static constexpr snapshot_stores::system_range_functions linking{
+        snapshot_stores::range_writer<log_stores::system_files, &link>::functions};
+#endif
+
     static staged_folder freeze(M const& machine) {
-        staged_folder folder{machine.staging_directory()};
+        staged_folder folder{machine.staging_directory(), &is_immutable};
         machine.save_files(folder.path());
         return folder;
     }
     /// The machine is not touched unless all bytes are valid.
     static void load(M& machine, reader& in, [[maybe_unused]] std::uint32_t version) {
-        staged_folder const folder{machine.staging_directory()};
+        staged_folder const folder{machine.staging_directory(), &is_immutable};
         folder.unpack(in);
         if (!in.ok()) return;
         if constexpr (durable_machine<M>) load_mark{machine.staging_directory()}.set();

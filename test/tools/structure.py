@@ -107,7 +107,8 @@ PARTS = {
                     "machines": "command_guards.hpp state_machine.hpp turn_done.hpp",
                     "optional_members": "optional_members.hpp",
                     "quorums": "quorum_kind.hpp quorum_system.hpp",
-                    "snapshot_stores": "snapshot_store.hpp", "timing": "cluster_time.hpp",
+                    "snapshot_stores": "options_of.hpp snapshot_store.hpp",
+                    "timing": "cluster_time.hpp",
                     "transports": "transport.hpp"},
         asserts="core/"),
     "raft": Part(
@@ -145,7 +146,8 @@ PARTS = {
     "node": Part(
         "one replica and its driver", "node.hpp threaded_node.hpp",
         {"machines": Layer("machines/", COMMON),
-         "folders": Layer("snapshot_files.hpp machines/staged_folder.hpp", f"{COMMON} log_stores"),
+         "folders": Layer("snapshot_files.hpp machines/staged_folder.hpp",
+                          f"{COMMON} log_stores snapshot_stores"),
          # What both a node's user and its driver name.
          "node_values": Layer("node/announced_address.hpp node/blocking_executor.hpp "
                               "node/changes.hpp node/check_contracts.hpp node/check_policies.hpp "

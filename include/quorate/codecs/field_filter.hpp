@@ -53,6 +53,18 @@ struct field_access {
     static std::uint8_t& names_read(Reader& in) {
         return in.names_read_;
     }
+    /// See `piece_taker::announce_file`.
+    template <class Writer>
+    static void announce_file(Writer& out, std::uint64_t size, char const* path) {
+        if (out.to_.announce_file) out.to_.announce_file(out.to_.self, out.size(), size, path);
+    }
+    /// See `piece_giver::find_file`.
+    template <class Reader>
+    static char const* find_file(Reader& in, std::uint64_t size) {
+        if (in.pieces_.empty()) return nullptr;
+        auto const& from = in.pieces_[0].from;
+        return from.find_file ? from.find_file(from.self, in.remaining(), size) : nullptr;
+    }
     /// Whether the writer keeps all that it has written, and so can take it back.
     template <class Writer>
     static bool can_rewind(Writer const& out) {

@@ -31,6 +31,9 @@ struct piece_giver {
     /// Valid until the next call. Empty if the next piece cannot be had.
     bytes_view (*next)(void* self) = nullptr;
     std::uint64_t left = 0;  ///< the bytes of all pieces that are to come
+    /// Optional. The path of an immutable file with exactly the next `size` of the `remaining`
+    /// bytes, or null. It is valid until the next call.
+    char const* (*find_file)(void* self, std::uint64_t remaining, std::uint64_t size) = nullptr;
 };
 }  // namespace codecs
 

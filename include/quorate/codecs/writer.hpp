@@ -72,6 +72,9 @@ private:
 struct piece_taker {
     void* self = nullptr;
     void (*take)(void* self, bytes_view piece) = nullptr;
+    /// Optional. After the `pending` bytes that the writer holds, this immutable file will follow.
+    void (*announce_file)(void* self, std::size_t pending, std::uint64_t size,
+                          char const* path) = nullptr;
 };
 }  // namespace codecs
 

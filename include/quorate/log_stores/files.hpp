@@ -31,6 +31,8 @@
 /// survive. `write` and `sync` must not allocate memory: clients wait while they run.
 namespace quorate::inline v1::log_stores {
 
+class posix_files;
+
 enum class file_mode : std::uint8_t {
     read,    ///< an existing file, to read
     update,  ///< an existing file, to read and write

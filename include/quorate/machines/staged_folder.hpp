@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/utf8_path.hpp>
 #include <quorate/codecs/writer.hpp>
@@ -17,6 +18,7 @@
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/machines/throw_if.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/snapshot_stores/range_writer.hpp>
 #include <span>
 #include <string>
 #include <string_view>
@@ -41,11 +43,22 @@ inline bool is_plain_file_name(std::string_view name) {
     return !name.empty() && name != "." && name != ".." && name.find_first_of("/\0"sv) == name.npos;
 }
 
+/// Returns false if that is not possible, for example between two file systems.
+inline bool try_hard_link(std::string const& from, std::string const& to) {
+    std::error_code error;
+    std::filesystem::create_hard_link(codecs::to_path(from), codecs::to_path(to), error);
+    return !error;
+}
+
 /// A path in a staging directory at which nothing exists yet. The destructor deletes what is there.
 class staged_folder {
 public:
+    using name_filter = bool (*)(std::filesystem::path const& name);
+
     /// Takes the first path that is not in use, and deletes what a crash has left at it.
-    explicit staged_folder(std::filesystem::path const& staging) {
+    /// Files that `immutable` accepts are shared with a snapshot where that is possible.
+    explicit staged_folder(std::filesystem::path const& staging, name_filter immutable = nullptr)
+        : immutable_{immutable} {
         auto const directory = codecs::from_path(staging);
         throw_if(files{}.make_directory(directory));
         for (unsigned slot = 0;; ++slot) {
@@ -61,6 +74,7 @@ public:
     staged_folder& operator=(staged_folder&& other) noexcept {
         std::swap(path_, other.path_);
         std::swap(lock_, other.lock_);
+        std::swap(immutable_, other.immutable_);
         return *this;
     }
     ~staged_folder() {
@@ -84,19 +98,23 @@ public:
 
 private:
     using files = log_stores::system_files;
-    enum entry_type : std::uint8_t { end_entry, file_entry, folder_entry };
+    enum entry_type : std::uint8_t { end_entry, file_entry, folder_entry, immutable_entry };
     static constexpr std::uint32_t signature = 0x31'44'46'51;  // "QFD1"
     static constexpr std::size_t name_bytes_max = 255;
     static constexpr unsigned depth_max = 32;
     static constexpr std::uint64_t writeback_bytes = 1U << 20U;
 
+    bool is_immutable(std::string const& name) const {
+        return immutable_ && immutable_(codecs::to_path(name));
+    }
+    static bytes_view marker() { return std::as_bytes(std::span{snapshot_stores::range_marker}); }
     static void refuse(std::string const& path, char const* why) {
         throw_if({errc::machine_failed, codecs::concat({"save_files: ", path, why})});
     }
 
     // NOLINTNEXTLINE(misc-no-recursion): bounded by depth_max
-    static void pack_folder(std::string const& folder, unsigned depth, std::span<std::byte> buffer,
-                            writer& out) {
+    void pack_folder(std::string const& folder, unsigned depth, std::span<std::byte> buffer,
+                     writer& out) const {
         if (depth_max < depth) refuse(folder, " is more than 32 folders deep; use fewer");
         std::vector<std::string> names;
         throw_if(files{}.list(folder, names));
@@ -108,20 +126,25 @@ private:
                 refuse(path, " has a name that a snapshot cannot hold; rename it");
             if (!is_directory(found) && !is_regular_file(found))
                 refuse(path, " is neither a file nor a folder; make a hard link or a copy");
-            out.u8(is_directory(found) ? folder_entry : file_entry);
+            auto type = folder_entry;
+            if (!is_directory(found)) type = is_immutable(name) ? immutable_entry : file_entry;
+            out.u8(type);
             out.u8(static_cast<std::uint8_t>(name.size()));
             out.bytes(std::as_bytes(std::span{name}));
             if (is_directory(found)) pack_folder(path, depth + 1, buffer, out);
-            else pack_file(path, buffer, out);
+            else pack_file(path, type, buffer, out);
         }
         out.u8(end_entry);
     }
-    static void pack_file(std::string const& path, std::span<std::byte> buffer, writer& out) {
+    static void pack_file(std::string const& path, entry_type type, std::span<std::byte> buffer,
+                          writer& out) {
         files::file from;
         std::uint64_t size = 0;
         throw_if(files{}.open(path, log_stores::file_mode::read, from));
         throw_if(files{}.size(from, size));
+        if (type == immutable_entry) out.bytes(marker());
         out.u64(size);
+        if (type == immutable_entry) codecs::field_access::announce_file(out, size, path.c_str());
         std::uint64_t at = 0;
         for (std::size_t got = 1; got != 0; at += got) {
             throw_if(files{}.read(from, at, buffer, got));
@@ -131,30 +154,44 @@ private:
     }
 
     // NOLINTNEXTLINE(misc-no-recursion): bounded by depth_max
-    static void unpack_folder(std::string const& folder, unsigned depth, reader& in) {
+    void unpack_folder(std::string const& folder, unsigned depth, reader& in) const {
         if (depth_max < depth) return in.fail();
         std::filesystem::create_directory(codecs::to_path(folder));
         std::string name;
         for (auto type = in.u8(); type != end_entry; type = in.u8()) {
             auto const bytes = in.bytes(in.u8());
             std::string_view const next{reinterpret_cast<char const*>(bytes.data()), bytes.size()};
-            if (folder_entry < type || !is_plain_file_name(next) || next <= name) return in.fail();
+            if (immutable_entry < type || !is_plain_file_name(next) || next <= name)
+                return in.fail();
             name = next;
+            if (type == immutable_entry && !std::ranges::equal(in.bytes(marker().size()), marker()))
+                return in.fail();
             auto const path = codecs::concat({folder, "/", name});
             if (type == folder_entry) unpack_folder(path, depth + 1, in);
-            else unpack_file(path, in);
+            else unpack_file(path, is_immutable(name), in);
         }
         if (in.ok()) throw_if(files{}.sync_directory(folder));
     }
-    static void unpack_file(std::string const& path, reader& in) {
+    /// At least one byte, unless the reader fails.
+    static bytes_view read_some(reader& in, std::uint64_t bytes_max) {
+        // Reading one byte fetches the next chunk, whose rest then needs no copy.
+        auto const count = std::clamp<std::uint64_t>(in.rest().size(), 1, bytes_max);
+        return in.bytes(static_cast<std::size_t>(count));
+    }
+    static void unpack_file(std::string const& path, bool may_link, reader& in) {
         auto const size = in.u64();
         if (in.remaining() < size) return in.fail();
+        auto const* const existing = may_link ? codecs::field_access::find_file(in, size) : nullptr;
+        if (existing && try_hard_link(existing, path)) {
+            // The file is synced already. Reading its chunks verifies it.
+            for (auto left = size; left != 0 && in.ok();) left -= read_some(in, left).size();
+            return;
+        }
         files::file to;
         throw_if(files{}.open(path, log_stores::file_mode::create, to));
         for (std::uint64_t at = 0; at < size && in.ok();) {
-            // Reading one byte fetches the next chunk, whose rest then needs no copy.
-            auto const count = std::clamp<std::uint64_t>(in.rest().size(), 1, size - at);
-            bytes_view const part = in.bytes(static_cast<std::size_t>(count));
+            auto const part = read_some(in, size - at);
+            auto const count = part.size();
             if (in.ok()) throw_if(files{}.write(to, at, {&part, 1}));
             if (at / writeback_bytes != (at + count) / writeback_bytes) start_writeback(to);
             at += count;
@@ -171,6 +208,7 @@ private:
 
     std::string path_;
     files::file lock_;
+    name_filter immutable_ = nullptr;
 };
 
 /// A durable mark that a store is being replaced. It cannot be in the store, whose files bring the

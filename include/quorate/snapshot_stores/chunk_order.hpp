@@ -53,6 +53,7 @@ public:
     void add(snapshot_chunk const& c) { builder_.add(c); }
 
     snapshot_digest const& digest() const { return builder_.digest(); }
+    std::optional<snapshot_digest> const& promised() const { return promised_; }
     /// Says how the chunks differ from what was promised; empty if they do not.
     std::string judge_all() const {
         if (!promised_ || *promised_ == digest()) return {};

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -18,12 +19,30 @@
 #include <quorate/snapshot_stores/chunk_order.hpp>
 #include <quorate/snapshot_stores/file_format.hpp>
 #include <quorate/snapshot_stores/file_source.hpp>
+#include <quorate/snapshot_stores/linked_ranges.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace quorate::inline v1::snapshot_stores {
+
+template <class Files>
+class file_draft;
+template <class Files, auto Link>
+class range_writer;
+
+/// How a draft reaches `range_writer`, which only programs with linked snapshots compile.
+template <class Files>
+struct range_functions {
+    failure (*link)(file_draft<Files>&, std::uint64_t at, std::uint64_t size, char const* path);
+    failure (*write)(file_draft<Files>&, bytes_view head, snapshot_chunk const&);
+    /// Reads what an earlier draft has left of the next chunk.
+    failure (*read_next)(file_draft<Files>&, std::vector<std::byte>& out);
+    failure (*seal)(file_draft<Files>&, writer& table);
+};
+/// The driver can name this type without knowing any file policy.
+struct system_range_functions : range_functions<log_stores::posix_files> {};
 
 /// A snapshot file under a name that does not count yet.
 template <class Files>
@@ -38,11 +57,13 @@ public:
     file_draft() = default;
     /// `promised` is what another node sends; nothing for a state of this node.
     file_draft(Files const& files, std::string path, snapshot_head head,
-               std::optional<snapshot_digest> const& promised)
+               std::optional<snapshot_digest> const& promised,
+               range_functions<Files> const* linking = nullptr)
         : files_{files},
           path_{std::move(path)},
           head_{std::move(head)},
-          order_{head_.chunk_bytes, promised} {}
+          order_{head_.chunk_bytes, promised},
+          linking_{linking} {}
 
     snapshot_head const& head() const { return head_; }
     std::uint32_t chunks() const { return order_.digest().chunks; }
@@ -52,10 +73,18 @@ public:
             return {errc::store_corrupt, codecs::concat({path_, ": ", wrong})};
         writer front;
         encode_chunk_head(front, c);
-        failed_ = put(layout_.place_of(c.number), front.view(), c.bytes);
+        failed_ = linking_ ? linking_->write(*this, front.view(), c)
+                           : put(layout_.place_of(c.number), front.view(), c.bytes);
         if (!failed_ && unsynced_bytes_max <= unsynced_) failed_ = sync();
         if (!failed_) order_.add(c);
         return failed_;
+    }
+    /// Announces that the state's bytes from `at` on are those of a file that never changes. They
+    /// must still be passed to `write`, which reports any failure. Preconditions: the draft is of
+    /// this node's state, and has not got these bytes yet.
+    void link_range(std::uint64_t at, std::uint64_t size, char const* path) {
+        assert(failed_ || (!order_.promised() && order_.digest().bytes <= at));
+        if (linking_ && !failed_) failed_ = linking_->link(*this, at, size, path);
     }
 
     // For the store:
@@ -79,21 +108,26 @@ public:
         if (auto f = put(0, head.view(), {})) return f;
         for (std::uint32_t n = 0; n < chunks_max; ++n) {
             auto const size = chunk_head_size + head_.chunk_bytes;
-            if (auto f = read_part(files_, file_, layout_.place_of(n), size, found)) return f;
+            if (auto f = linking_ ? linking_->read_next(*this, found)
+                                  : read_part(files_, file_, layout_.place_of(n), size, found))
+                return f;
             auto const chunk = decode_found(n, found);
             if (!chunk || !order_.judge(*chunk).empty()) return {};
             if (auto f = write(*chunk)) return f;
         }
         return {};
     }
-    /// Writes the foot and makes the file durable. The same again does no harm.
+    /// Writes the foot and makes the file durable. The same again does no harm, but fails if
+    /// there are linked ranges.
     failure seal() {
         if (failed_) return failed_;
         if (auto const wrong = order_.judge_all(); !wrong.empty())
             return {errc::store_corrupt, codecs::concat({path_, ": ", wrong})};
         writer foot;
+        if (linking_) failed_ = linking_->seal(*this, foot);
+        if (failed_) return failed_;
         encode_foot(foot, order_.digest());
-        failed_ = put(layout_.foot_of(order_.digest()), foot.view(), {});
+        failed_ = put(layout_.foot_of(order_.digest()) - ranges_.bytes(), foot.view(), {});
         if (!failed_) failed_ = sync();
         return failed_;
     }
@@ -101,10 +135,13 @@ public:
     std::string const& path() const { return path_; }
 
 private:
+    template <class, auto>
+    friend class range_writer;
+
     writer encoded_head() {
         writer out;
-        encode_head(out, head_);
-        layout_ = {out.size(), head_.chunk_bytes};
+        encode_head(out, head_, linking_ ? linked_snapshot_magic : snapshot_magic);
+        layout_ = {out.size(), head_.chunk_bytes, linking_ != nullptr};
         return out;
     }
     /// The chunk at the front; behind it stands the next one, or nothing, or the foot.
@@ -129,7 +166,10 @@ private:
     snapshot_head head_;
     file_layout layout_;
     chunk_order order_;
-    std::uint64_t unsynced_ = 0;  // bytes
+    range_functions<Files> const* linking_ = nullptr;
+    linked_ranges ranges_;
+    typename Files::file range_file_{};  // that is being received
+    std::uint64_t unsynced_ = 0;         // bytes
     failure failed_;
 };
 

@@ -23,6 +23,8 @@
 namespace quorate::inline v1::snapshot_stores {
 
 inline constexpr std::uint64_t snapshot_magic = 0x706E732E726F7571U;  // "quor.snp"
+/// Of a file with linked ranges. It never leaves its node.
+inline constexpr std::uint64_t linked_snapshot_magic = 0x6B6E6C2E726F7571U;  // "quor.lnk"
 inline constexpr std::uint32_t snapshot_format = 1;
 /// The format of a file whose head has `state_types`.
 inline constexpr std::uint32_t typed_snapshot_format = 2;
@@ -41,9 +43,10 @@ struct file_prefix {
     std::uint32_t checksum = 0;
 };
 /// Nothing if these bytes do not begin a snapshot file.
-inline std::optional<file_prefix> decode_prefix(bytes_view bytes) {
+inline std::optional<file_prefix> decode_prefix(bytes_view bytes,
+                                                std::uint64_t magic = snapshot_magic) {
     reader in{bytes};
-    bool const known = in.u64() == snapshot_magic;
+    bool const known = in.u64() == magic;
     file_prefix p{.format = in.u32(), .size = in.u32(), .checksum = in.u32()};
     if (!in.done() || !known || head_bytes_max < p.size) return std::nullopt;
     return p;
@@ -62,10 +65,10 @@ inline std::uint32_t head_checksum(std::uint32_t format, bytes_view body) {
 }
 
 /// With its prefix.
-inline void encode_head(writer& out, snapshot_head const& h) {
+inline void encode_head(writer& out, snapshot_head const& h, std::uint64_t magic = snapshot_magic) {
     writer body;
     h.encode(body);
-    out.u64(snapshot_magic);
+    out.u64(magic);
     out.u32(format_of(h));
     out.u32(static_cast<std::uint32_t>(body.size()));
     out.u32(head_checksum(format_of(h), body.view()));
@@ -121,6 +124,7 @@ inline std::optional<snapshot_digest> decode_foot(bytes_view bytes) {
 struct file_layout {
     std::uint64_t head_size = 0;  ///< with the prefix
     std::uint32_t chunk_bytes = 0;
+    bool is_linked = false;  ///< if so, `linked_ranges` corrects the places
 
     std::uint64_t place_of(std::uint32_t chunk) const {
         return head_size + std::uint64_t{chunk} * (chunk_head_size + chunk_bytes);

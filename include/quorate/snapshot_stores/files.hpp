@@ -16,6 +16,7 @@
 #include <quorate/snapshot_stores/file_format.hpp>
 #include <quorate/snapshot_stores/file_options.hpp>
 #include <quorate/snapshot_stores/file_source.hpp>
+#include <quorate/snapshot_stores/linked_ranges.hpp>
 #include <quorate/snapshot_stores/shelf.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -75,12 +76,20 @@ public:
             if (std::ranges::find(names, name) != names.end())
                 if (auto f = files_.remove(codecs::concat({directory_, "/", name}))) return f;
         whole_.erase(id);
+        remove_unused_ranges();
         return {};
     }
 
+    /// A derived store may change the bytes that it writes, so the node links nothing there.
+    using linker = files;
+    /// For the node. Later drafts write linked ranges with these functions, unless this is null.
+    void link_ranges_with(range_functions<Files> const* functions) {
+        linking_ = functions;
+        if (functions) may_have_ranges_ = true;
+    }
     failure begin(snapshot_head const& head, draft& out) {
         auto const name = std::to_string(++begun_) + std::string{unfinished_suffix};
-        draft fresh{files_, codecs::concat({directory_, "/", name}), head, std::nullopt};
+        draft fresh{files_, codecs::concat({directory_, "/", name}), head, std::nullopt, linking_};
         if (auto f = fresh.create()) return given_up(fresh, std::move(f));
         out = std::move(fresh);
         return {};
@@ -91,6 +100,7 @@ public:
         // If it cannot be removed, the next opening tries again, or finds a part.
         if (!d.path().empty()) static_cast<void>(files_.remove(d.path()));
         d = {};
+        remove_unused_ranges();
     }
 
 private:
@@ -107,13 +117,31 @@ private:
     failure look_around(found_snapshots& found);
     failure look_at(snapshot_id const& id, found_snapshots& found);
     failure publish(draft const& d, snapshot_id const& id);
+    [[gnu::cold]] void remove_unused_ranges();
 
     Files files_;
     std::string directory_;
     shelf<file_pin> whole_;
     std::vector<snapshot_id> damaged_;  // found by `open`, and not replaced yet
     std::uint64_t begun_ = 0;           // names the next unfinished file
+    range_functions<Files> const* linking_ = nullptr;
+    bool may_have_ranges_ = false;
 };
+
+/// Removes the range files whose snapshot or draft is gone. After a failure, the next call does.
+template <class Files>
+void files<Files>::remove_unused_ranges() {
+    std::vector<std::string> names;
+    // Without the sync, a power failure could bring a snapshot back without its ranges.
+    if (!may_have_ranges_ || files_.list(directory_, names) || files_.sync_directory(directory_))
+        return;
+    std::ranges::sort(names);
+    for (auto const& name : names) {
+        auto const owner = linked_range::owner_of(name);
+        if (!owner.empty() && !std::ranges::binary_search(names, owner))
+            static_cast<void>(files_.remove(codecs::concat({directory_, "/", name})));
+    }
+}
 
 /// Lists the directory and removes what was not finished. What it reports stays after a power loss:
 /// a process may have died between a rename and the sync of the directory, and the log must not be
@@ -134,10 +162,14 @@ failure files<Files>::look_around(found_snapshots& found) {
             if (auto f = look_at(*id, found)) return f;
         } else if (auto const begun = parse_file_name(part); begun && name.ends_with(part_suffix)) {
             found.parts.push_back(*begun);
+        } else if (!linked_range::owner_of(name).empty()) {
+            may_have_ranges_ = true;
         }
     }
     if (found.note.ends_with("; ")) found.note.resize(found.note.size() - 2);
-    return files_.sync_directory(directory_);
+    if (auto f = files_.sync_directory(directory_)) return f;
+    remove_unused_ranges();
+    return {};
 }
 
 /// A damaged snapshot is left out, and left alone until a newer one is whole: an operator may want
@@ -158,7 +190,7 @@ failure files<Files>::receive(snapshot_head const& head, snapshot_digest const& 
                               draft& out) {
     snapshot_id const id{head.base.at, digest};
     auto const name = part_name(id);
-    draft fresh{files_, codecs::concat({directory_, "/", name}), head, digest};
+    draft fresh{files_, codecs::concat({directory_, "/", name}), head, digest, linking_};
     if (!is_lawful(digest, head.chunk_bytes))
         return {errc::store_corrupt,
                 codecs::concat(
@@ -188,6 +220,7 @@ std::pair<snapshot_id, failure> files<Files>::finish(draft& d) {
     std::erase_if(damaged_, [&](snapshot_id const& old) {
         return old == id || (old.at <= id.at && !files_.remove(path_of(old)));
     });
+    remove_unused_ranges();
     return {id, {}};
 }
 

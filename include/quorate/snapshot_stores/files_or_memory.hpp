@@ -13,6 +13,7 @@
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <quorate/types.hpp>
+#include <string>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -36,6 +37,10 @@ public:
     failure read(std::uint32_t number, snapshot_chunk& out) {
         return codecs::match(of_, [&](auto& s) { return s.read(number, out); });
     }
+    std::string range_path(std::uint64_t at, std::uint64_t size) const {
+        auto const* const file = std::get_if<0>(&of_);
+        return file ? file->range_path(at, size) : std::string{};
+    }
 
 private:
     friend files_or_memory<Files>;
@@ -55,6 +60,9 @@ public:
     }
     failure write(snapshot_chunk const& c) {
         return codecs::match(of_, [&](auto& d) { return d.write(c); });
+    }
+    void link_range(std::uint64_t at, std::uint64_t size, char const* path) {
+        if (auto* const file = std::get_if<0>(&of_)) file->link_range(at, size, path);
     }
 
 protected:
@@ -92,6 +100,10 @@ public:
         return codecs::match(store_, [&](auto& s) { return s.remove(id); });
     }
 
+    using linker = files_or_memory;
+    void link_ranges_with(range_functions<Files> const* functions) {
+        if (auto* const s = std::get_if<in_files>(&store_)) s->link_ranges_with(functions);
+    }
     failure begin(snapshot_head const& head, draft& out) {
         return with(out, [&](auto& s, auto& of) { return s.begin(head, of); });
     }

@@ -9,7 +9,14 @@
 #include <iterator>
 #include <map>
 #include <quorate/codecs/utf8_path.hpp>
+#include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/snapshots/saved_state.hpp>
+#include <quorate/log_stores/system_files.hpp>
 #include <quorate/machines/staged_folder.hpp>
+#include <quorate/snapshot_files.hpp>
+#include <quorate/snapshot_stores/files_or_memory.hpp>
+#include <quorate/snapshot_stores/read_all.hpp>
+#include <quorate/testing/snapshot_sample.hpp>
 #include <span>
 #include <stdexcept>
 #include <string>
@@ -97,6 +104,88 @@ BOOST_FIXTURE_TEST_CASE(a_symbolic_link_is_not_saved, staging) {
     fs::create_symlink(directory.path(), from.path() / "link");
     quorate::writer out;
     BOOST_CHECK_THROW(from.save(out), std::runtime_error);
+}
+
+struct tables {
+    static constexpr bool loads_in_place = true;
+    using command = int;
+    void apply(command) {}
+    static bool has_data() { return true; }
+    static bool is_immutable_file(fs::path const& name) { return name == "table"; }
+    fs::path staging_directory() const { return home / "staging"; }
+    void save_files(fs::path const& folder) const {
+        fs::create_directory(folder);
+        fs::create_hard_link(home / "db/table", folder / "table");
+        fs::copy_file(home / "db/journal", folder / "journal");
+    }
+    void load_files(fs::path const& folder) const { fs::rename(folder, home / "db"); }
+
+    fs::path home;
+};
+
+/// One machine has saved its files, and the store of another has received that snapshot.
+struct transferred : staging {
+    using store = quorate::snapshot_stores::files_or_memory<quorate::log_stores::system_files>;
+    using folders = quorate::machines::folder_state<tables>;
+
+    transferred() {
+        fs::create_directories(path / "a/db");
+        std::ofstream{path / "a/db/table"} << std::string(5000, 't');
+        std::ofstream{path / "a/db/journal"} << std::string(5000, 'j');
+        for (auto* const each : {&sender, &receiver}) {
+            each->link_ranges_with(quorate::driver::traits_of<tables>().linking);
+            BOOST_REQUIRE(!each->open().second);
+        }
+        auto const head = quorate::testing::make_sample(1, 0, 1000).head;
+        auto const save = [&](quorate::writer& out) {
+            return quorate::driver::save_machine(folders::freeze({path / "a"}), out);
+        };
+        store::draft draft;
+        BOOST_REQUIRE(!sender.begin(head, draft));
+        BOOST_REQUIRE(!quorate::driver::save_state(save, draft, progress));
+        BOOST_REQUIRE(!sender.pin(sender.finish(draft).first, source));
+        BOOST_REQUIRE(!receiver.receive(head, source.id().digest, draft));
+        auto const copy = [&](quorate::snapshot_chunk const& c) { return draft.write(c); };
+        BOOST_REQUIRE(!quorate::snapshot_stores::read_all(source, progress, copy));
+        BOOST_REQUIRE(!receiver.pin(receiver.finish(draft).first, source));
+    }
+    template <class Machine>
+    quorate::failure load(Machine machine) {
+        auto const unpack = [&](quorate::reader& in, std::uint32_t version) {
+            quorate::machines::folder_state<Machine>::load(machine, in, version);
+            return quorate::failure{};
+        };
+        return quorate::driver::load_state(source, unpack, progress);
+    }
+
+    store sender{{path / "a/snapshots", {}}};
+    store receiver{{path / "b/snapshots", {}}};
+    store::source source;
+    quorate::work_progress progress;
+};
+
+BOOST_FIXTURE_TEST_CASE(only_immutable_files_are_shared_with_snapshots, transferred) {
+    BOOST_REQUIRE(!load(tables{path / "b"}));
+    BOOST_TEST((contents_of(path / "b/db") == contents_of(path / "a/db")));
+    BOOST_TEST(fs::hard_link_count(path / "a/db/table") == 2U);
+    BOOST_TEST(fs::hard_link_count(path / "b/db/table") == 2U);
+    BOOST_TEST(fs::hard_link_count(path / "b/db/journal") == 1U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_program_that_modifies_a_file_gets_a_copy, transferred) {
+    struct modifying : tables {
+        static bool is_immutable_file(fs::path const& /*name*/) { return false; }
+    };
+    BOOST_REQUIRE(!load(modifying{{path / "b"}}));
+    BOOST_TEST((contents_of(path / "b/db") == contents_of(path / "a/db")));
+    BOOST_TEST(fs::hard_link_count(path / "b/db/table") == 1U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_shared_file_that_has_changed_is_not_loaded, transferred) {
+    BOOST_REQUIRE(!load(tables{path / "b"}));
+    std::fstream{path / "b/db/table"}.seekp(2500).put('x');
+    BOOST_TEST((load(tables{path / "c"}).code == quorate::errc::store_corrupt));
+    BOOST_TEST(!fs::exists(path / "c/db"));
 }
 #endif
 

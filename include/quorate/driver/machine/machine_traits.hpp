@@ -23,6 +23,7 @@
 #include <quorate/machines/markers.hpp>
 #include <quorate/machines/shared_state.hpp>
 #include <quorate/machines/signatures.hpp>
+#include <quorate/options_of.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/timing/access.hpp>
@@ -122,6 +123,8 @@ struct machine_traits {
     codecs::outline const* state;
     /// See driver::check_state_version. Null unless there is `state`, or it loads in place.
     failure (*check_state_version)(std::uint32_t version);
+    /// Null unless the machine shares immutable files with its snapshots.
+    snapshot_stores::system_range_functions const* linking;
     std::uint32_t own_version;  ///< see `state_summary::version`
     bool loads_in_place;        ///< see `in_place_machine`
     bool should_load_in_place;  ///< see machines::should_load_in_place
@@ -321,6 +324,13 @@ constexpr machine_traits traits_of() {
     traits.is_canonical = machines::saves_canonically<own>;
     if constexpr (has_state_outline<own> || in_place_machine<own>)
         traits.check_state_version = check_state_version<Machine>;
+#ifndef _WIN32
+    if constexpr (requires {
+                      requires machines::saves_files<own>;
+                      requires machines::folder_state<own>::links_files;
+                  })
+        traits.linking = &machines::folder_state<own>::linking;
+#endif
     traits.judge = check_forwarded<Machine>;
     traits.frees_space = check_freeing<Machine>;
     traits.decodes = [](bytes_view bytes) {

@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_SNAPSHOTS_SAVED_STATE_HPP
 #define QUORATE_DRIVER_SNAPSHOTS_SAVED_STATE_HPP
 
+#include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/crc32c.hpp>
@@ -34,13 +35,22 @@ struct state_taker {
         if (!t.failed) t.failed = t.progress.pass(piece.size());
         if (!t.failed) t.failed = t.to.write({t.to.chunks(), codecs::crc32c(0, piece), piece});
     }
+    static void announce_file(void* self, std::size_t pending, std::uint64_t size,
+                              char const* path) {
+        auto& t = *static_cast<state_taker*>(self);
+        auto const at = std::uint64_t{t.to.chunks()} * t.to.head().chunk_bytes + pending;
+        if (!t.failed) t.to.link_range(at, size, path);
+    }
 };
 
 /// Writes all chunks of a draft that has none yet. `save(writer&)` is save_machine for a machine.
 template <class Save, snapshot_stores::chunk_taker Draft>
 failure save_state(Save save, Draft& to, work_progress& progress) {
     state_taker<Draft> taker{to, progress};
-    writer out{{&taker, &state_taker<Draft>::take}, to.head().chunk_bytes};
+    codecs::piece_taker pieces{&taker, &state_taker<Draft>::take};
+    if constexpr (requires { &Draft::link_range; })
+        pieces.announce_file = &state_taker<Draft>::announce_file;
+    writer out{pieces, to.head().chunk_bytes};
     auto f = save(out);
     return taker.failed ? taker.failed : f;
 }
@@ -52,7 +62,13 @@ struct state_giver {
     work_progress& progress;
     snapshot_stores::digest_builder given{};
     failure failed{};
+    std::string found_path{};
 
+    static char const* find_file(void* self, std::uint64_t remaining, std::uint64_t size) {
+        auto& g = *static_cast<state_giver*>(self);
+        g.found_path = g.from.range_path(g.from.id().digest.bytes - remaining, size);
+        return g.found_path.empty() ? nullptr : g.found_path.c_str();
+    }
     static bytes_view next(void* self) {
         auto& g = *static_cast<state_giver*>(self);
         snapshot_chunk c;
@@ -76,7 +92,10 @@ failure load_state(Source& from, Load load, work_progress& progress) {
                                              " of term ", id.at.term.value, ": ", why})};
     };
     state_giver<Source> giver{from, progress};
-    reader in{{&giver, &state_giver<Source>::next, id.digest.bytes}};
+    codecs::piece_giver pieces{&giver, &state_giver<Source>::next, id.digest.bytes};
+    if constexpr (requires { &Source::range_path; })
+        pieces.find_file = &state_giver<Source>::find_file;
+    reader in{pieces};
     auto f = load(in, from.head().version);
     if (giver.failed) return giver.failed;
     if (f.code == errc::store_version) return refuse(f.code, f.text);

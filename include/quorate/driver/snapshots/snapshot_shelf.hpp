@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_SNAPSHOTS_SNAPSHOT_SHELF_HPP
 
 #include <algorithm>
+#include <concepts>
 #include <mutex>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
@@ -65,6 +66,11 @@ public:
     [[gnu::cold]] failure restore(recovered_log& log, hosted_machine& machine,
                                   work_progress& progress, bool replace_data = false) {
         start_.get_or_make();
+        if constexpr (requires {
+                          requires std::same_as<typename store_type::linker, store_type>;
+                          store_.link_ranges_with(machine.traits().linking);
+                      })
+            store_.link_ranges_with(machine.traits().linking);
         auto [found, bad] = store_.open();
         if (bad) return std::move(bad);
         parts_ = std::move(found.parts);

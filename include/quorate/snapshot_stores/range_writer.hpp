@@ -1,0 +1,135 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SNAPSHOT_STORES_RANGE_WRITER_HPP
+#define QUORATE_SNAPSHOT_STORES_RANGE_WRITER_HPP
+
+#include <cstddef>
+#include <cstdint>
+#include <quorate/codecs/reader.hpp>
+#include <quorate/codecs/writer.hpp>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/log_stores/files.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <quorate/snapshot_store.hpp>
+#include <quorate/snapshot_stores/chunk_order.hpp>
+#include <quorate/snapshot_stores/file_draft.hpp>
+#include <quorate/snapshot_stores/file_format.hpp>
+#include <quorate/snapshot_stores/file_source.hpp>
+#include <quorate/snapshot_stores/linked_ranges.hpp>
+#include <string>
+#include <string_view>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::snapshot_stores {
+
+/// In a state, this and a size (u64) announce bytes that a receiver should keep in a range file.
+/// It is only a hint: the snapshot has the same bytes if other data imitates the marker, or if the
+/// end of a chunk hides it.
+inline constexpr std::string_view range_marker = "\xF1QRANGE\x8E";
+
+/// The part of `file_draft` that writes linked ranges. `Link(files, from, to)` makes a hard link,
+/// and returns whether it could.
+template <class Files, auto Link>
+class range_writer {
+    using draft = file_draft<Files>;
+    /// A power failure costs a transfer at most so many chunks, whose heads were not synced.
+    static constexpr std::uint32_t unsynced_heads_max = 64;
+
+    static failure link(draft& d, std::uint64_t at, std::uint64_t size, char const* from) {
+        if (!d.ranges_.add(at, size, d.layout_, ~std::uint64_t{0})) return {};
+        auto const path = d.ranges_.all.back().path(d.path_);
+        if (!Link(d.files_, from, path)) {
+            d.ranges_.all.pop_back();
+            return {};
+        }
+        typename Files::file linked;
+        if (auto f = d.files_.open(path, log_stores::file_mode::read, linked)) return f;
+        return d.files_.sync(linked);
+    }
+
+    static failure write(draft& d, bytes_view head, snapshot_chunk const& c) {
+        auto parts = d.ranges_.split(d.layout_, c.number, c.bytes.size());
+        bool const is_received = d.order_.promised().has_value();
+        if (is_received) {
+            add_announced(d, c.bytes.subspan(parts.front.size), parts);
+            if (auto f = write_part(d, parts.front, c.bytes.first(parts.front.size))) return f;
+            if (auto f = write_part(d, parts.back, c.bytes.last(parts.back.size))) return f;
+        }
+        if (auto f = d.put(parts.place, head, c.bytes.subspan(parts.front.size, parts.middle_size)))
+            return f;
+        return is_received && (c.number + 1) % unsynced_heads_max == 0 ? d.sync() : failure{};
+    }
+    /// Adds the range that the middle part of the next chunk announces, and updates `parts`.
+    static bool add_announced(draft& d, bytes_view middle, chunk_parts& parts) {
+        std::string_view const text{reinterpret_cast<char const*>(middle.data()), middle.size()};
+        auto const found = text.find(range_marker);
+        if (found == text.npos) return false;
+        reader in{middle.subspan(found + range_marker.size())};
+        auto const size = in.u64();
+        auto const at = d.order_.digest().bytes + parts.front.size + middle.size() - in.remaining();
+        if (!in.ok() || !d.ranges_.add(at, size, d.layout_, promised(d).bytes)) return false;
+        parts = d.ranges_.split(d.layout_, d.chunks(), parts.front.size + parts.middle_size);
+        return true;
+    }
+    static failure write_part(draft& d, chunk_parts::linked_part const& part, bytes_view bytes) {
+        if (bytes.empty()) return {};
+        if (part.offset == 0) {
+            auto const path = part.range.path(d.path_);
+            if (d.files_.open(path, log_stores::file_mode::update, d.range_file_))
+                if (auto f = d.files_.open(path, log_stores::file_mode::create, d.range_file_))
+                    return f;
+            if (auto f = d.files_.sync_directory(directory_of(d))) return f;
+        }
+        if (auto f = d.files_.write(d.range_file_, part.offset, {&bytes, 1})) return f;
+        auto const end = part.offset + bytes.size();
+        constexpr auto step = draft::unsynced_bytes_max;
+        bool const is_due = end == part.range.size || part.offset / step != end / step;
+        return is_due ? d.files_.sync(d.range_file_) : failure{};
+    }
+
+    static failure read_next(draft& d, std::vector<std::byte>& out) {
+        auto const size = size_of(d.chunks(), promised(d), d.layout_.chunk_bytes);
+        auto parts = d.ranges_.split(d.layout_, d.chunks(), size);
+        auto const middle = parts.place + chunk_head_size;
+        if (auto f = read_part(d.files_, d.file_, middle, parts.middle_size, out)) return f;
+        // The range counts only once the chunk is verified and written again.
+        if (add_announced(d, out, parts)) d.ranges_.all.pop_back();
+        auto const bad = read_chunk_parts(d.files_, d.file_, d.path_, parts, out);
+        return bad.code == errc::store_corrupt ? failure{} : bad;
+    }
+
+    /// The range files get their names before the snapshot does (rule: whole-or-no-snapshot).
+    static failure seal(draft& d, writer& table) {
+        auto const directory = directory_of(d);
+        auto const snapshot = directory + "/" + to_file_name(d.id());
+        for (auto const& range : d.ranges_.all) {
+            if (auto f = d.files_.rename(range.path(d.path_), range.path(snapshot))) return f;
+            table.u64(range.at);
+            table.u64(range.size);
+        }
+        table.u32(static_cast<std::uint32_t>(d.ranges_.all.size()));
+        auto bad = d.ranges_.all.empty() ? failure{} : d.files_.sync_directory(directory);
+        if (bad.code == errc::store_shortage) bad.code = errc::store_io;  // it cannot be repeated
+        return bad;
+    }
+
+    static snapshot_digest promised(draft const& d) {
+        return d.order_.promised().value_or(snapshot_digest{});
+    }
+    static std::string directory_of(draft const& d) {
+        return d.path_.substr(0, d.path_.rfind('/'));
+    }
+
+public:
+    static constexpr range_functions<Files> functions{&link, &write, &read_next, &seal};
+};
+
+}  // namespace quorate::inline v1::snapshot_stores
+
+#include <quorate/macros/pop.hpp>
+
+#endif
