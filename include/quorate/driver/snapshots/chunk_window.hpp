@@ -17,17 +17,22 @@ namespace quorate::inline v1::driver {
 /// not wait for the disk, nor the disk for the network.
 class chunk_window {
 public:
-    /// So many chunks are asked for and not written yet, at most.
+    /// So many chunks are asked for and have not arrived in order yet, at most.
     static constexpr std::uint32_t ahead = 4;
 
     chunk_window() = default;
-    /// The first `held` of `count` chunks are here already.
-    chunk_window(std::uint32_t held, std::uint32_t count)
-        : count_{count}, written_{held}, arrived_{held}, asked_{held} {}
+    /// The first `held` of `count` chunks are here already. At most `unwritten_max` are asked for
+    /// and not written yet.
+    chunk_window(std::uint32_t held, std::uint32_t count, std::uint32_t unwritten_max = ahead)
+        : unwritten_max_{unwritten_max},
+          count_{count},
+          written_{held},
+          arrived_{held},
+          asked_{held} {}
 
     /// The next chunk to ask for, if any may be asked for now.
     std::optional<std::uint32_t> next() {
-        while (asked_ < std::min(written_ + ahead, count_))
+        while (asked_ < std::min({arrived_ + ahead, written_ + unwritten_max_, count_}))
             if (auto const n = asked_++; !is_early(n)) return n;
         return std::nullopt;
     }
@@ -59,6 +64,7 @@ private:
     bool is_early(std::uint32_t number) const { return early_[number % ahead]; }
 
     std::array<bool, ahead> early_{};  ///< by number: it came before one that it follows
+    std::uint32_t unwritten_max_ = ahead;
     std::uint32_t count_ = 0;
     std::uint32_t written_ = 0;
     std::uint32_t arrived_ = 0;

@@ -212,6 +212,7 @@ private:
         std::optional<std::uint32_t> damaged{};  ///< the last chunk that arrived damaged
         std::optional<instant> queued_at{};      ///< when the current interval in the queue began
         std::uint64_t intervals_queued = 0;
+        std::uint32_t unwritten_max = chunk_window::ahead;  ///< chunks; the job `open` sets it
         bool is_head_asked = false;
         bool is_open = false;
         bool is_whole = false;  ///< it was in the store before
@@ -220,7 +221,7 @@ private:
         void begin_pulling() {
             is_open = true;
             auto const count = stored.digest.chunks;
-            window = {is_whole ? count : draft.chunks(), count};
+            window = {is_whole ? count : draft.chunks(), count, unwritten_max};
             count_bytes();
         }
         /// What can be written now, in its order.
@@ -267,6 +268,9 @@ private:
         if (auto f = check_state_types(machine.traits(), *t.head)) return f;
         if (machine.traits().loads_in_place)
             if (auto f = machine.traits().check_state_version(t.head->version)) return f;
+        // Without a load that copies, the transfer is all that takes time. Buffering more chunks
+        // keeps the network busy during each sync.
+        if (machine.traits().linking) t.unwritten_max = 4 * chunk_window::ahead;
         auto const whole = shelf_.use([](store_type& s) { return s.list(); });
         t.is_whole = std::ranges::find(whole, t.stored) != whole.end();
         return t.is_whole ? failure{} : shelf_.receive(*t.head, t.stored, t.draft);

@@ -81,4 +81,17 @@ BOOST_AUTO_TEST_CASE(what_was_lost_or_damaged_is_asked_for_again) {
     BOOST_TEST(all_next(w) == (numbers{1, 2, 3, 4}));
 }
 
+BOOST_AUTO_TEST_CASE(a_larger_buffer_puts_no_more_chunks_on_the_network) {
+    quorate::driver::chunk_window w{0, 100, 10};
+    std::uint32_t requested = 0;
+    for (std::uint32_t arrived = 0; arrived != 10; ++arrived) {
+        while (w.next()) ++requested;
+        BOOST_TEST(requested == (arrived < 6 ? arrived + 4 : 10U));
+        BOOST_TEST(w.take(arrived));
+    }
+    w.written(1);
+    BOOST_TEST((w.next() == 10U));
+    BOOST_TEST(!w.next());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
