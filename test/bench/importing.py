@@ -88,7 +88,7 @@ def measure(c: NotesCluster, database: pathlib.Path, mib: int, own_mib: int) -> 
     figures = {
         "copy, s": copied, "save, s": saved - began, "transfer, s": sent - saved,
         "load, s": loaded - sent, "speed with the save": copied / (loaded - began),
-        "speed without the save": copied / (loaded - saved), "writes": len(writes),
+        "writes": len(writes),
         "median write, ms": 1000 * statistics.median(writes),
         "longest write, ms": 1000 * max(writes),
         **{f"CPU of {s.id}, s": s.cpu_seconds() for s in c},
@@ -102,7 +102,7 @@ def measure(c: NotesCluster, database: pathlib.Path, mib: int, own_mib: int) -> 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bin", type=pathlib.Path, help="has notes_before and notes_after")
-    parser.add_argument("--mib", type=int, default=2048, help="the disk needs eight times as much")
+    parser.add_argument("--mib", type=int, default=2048, help="the disk needs six times as much")
     parser.add_argument("--rounds", type=int, default=5)
     given = parser.parse_args()
     binary = given.bin / "notes_after"
@@ -118,8 +118,8 @@ def main() -> None:
         print(f"{name:24}{median:8.2f} |", *(f"{r[name]:8.2f}" for r in rounds))
     if any(r[name] > MEMORY_MIB_MAX for r in rounds for name in r if name.startswith("memory")):
         sys.exit(f"a node needs over {MEMORY_MIB_MAX} MiB")
-    if medians["speed without the save"] < SPEED_MIN:
-        sys.exit(f"the speed without the save is below {SPEED_MIN}")
+    if medians["speed with the save"] < SPEED_MIN:
+        sys.exit(f"the speed with the save is below {SPEED_MIN}")
 
 
 main()
