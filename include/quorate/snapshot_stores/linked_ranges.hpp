@@ -55,7 +55,8 @@ struct chunk_parts {
     std::size_t middle_size = 0;
 };
 
-/// The ranges of one snapshot, in ascending order.
+/// The ranges of one snapshot, in ascending order. Each `layout` is a `file_layout`; as templates,
+/// the functions cost little in the many source files that never call them.
 struct linked_ranges {
     static constexpr std::size_t count_max = 1U << 16U;
 
@@ -63,15 +64,14 @@ struct linked_ranges {
         return all.empty() ? 0 : all.back().linked_before + all.back().size;
     }
     /// Returns false, and adds nothing, unless this range may follow the others.
-    bool add(std::uint64_t at, std::uint64_t size, file_layout const& layout,
-             std::uint64_t state_bytes) {
+    bool add(std::uint64_t at, std::uint64_t size, auto const& layout, std::uint64_t state_bytes) {
         if (size < layout.chunk_bytes || state_bytes < size || state_bytes - size < at ||
             all.size() == count_max || (!all.empty() && at < all.back().at + all.back().size))
             return false;
         all.push_back({at, size, bytes()});
         return true;
     }
-    chunk_parts split(file_layout const& layout, std::uint32_t chunk, std::size_t size) const {
+    chunk_parts split(auto const& layout, std::uint32_t chunk, std::size_t size) const {
         auto const begin = std::uint64_t{chunk} * layout.chunk_bytes;
         auto const* const end = all.data() + all.size();
         auto const* const next = std::partition_point(
