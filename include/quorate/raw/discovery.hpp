@@ -193,8 +193,8 @@ private:
         if (!missing) return plan_ != 0 ? found_cluster(p) : begin_change(p);
         if (plan_ == 0 && give_up_at_ <= p.now())
             end(p, errc::node_not_found, missing,
-                "does not answer; start it with the same cluster name and policies, and replace it "
-                "first if it is a member that has lost its storage");
+                "does not answer as expected; start it with this cluster's name and policies (a "
+                "member that has lost its storage counts only in replace_member)");
     }
 
     /// A node whose answer is still needed; or none. A change needs the new members, and a quorum

@@ -11,6 +11,7 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/entry_run.hpp>
+#include <quorate/transports/wire.hpp>
 #include <vector>
 
 /// What the messages, records and snapshot headers of a raw node share (doc/formats/raw_node.md).
@@ -20,11 +21,20 @@ enum class frame_type : std::uint8_t { message = 'M', record = 'R', snapshot = '
 
 inline constexpr std::uint8_t format_version = 1;
 
-/// Returns the offset for `end_frame`.
-inline std::size_t begin_frame(writer& out, frame_type type) {
+/// Writes fields of fixed size in one piece, which is much faster than one by one.
+template <class... Fields>
+void write_fields(writer& out, Fields const&... fields) {
+    std::array<std::byte, (sizeof(Fields) + ...)> buffer{};
+    transports::wire::put put{buffer.data()};
+    (put(fields), ...);
+    out.bytes({buffer.data(), put.at});
+}
+
+/// Also writes the first fields of the body. Returns the offset for `end_frame`.
+template <class... Fields>
+std::size_t begin_frame(writer& out, frame_type type, Fields const&... fields) {
     auto const offset = out.size();
-    out.u8(static_cast<std::uint8_t>(type));
-    out.u8(format_version);
+    write_fields(out, static_cast<std::uint8_t>(type), format_version, fields...);
     return offset;
 }
 
@@ -51,10 +61,6 @@ inline std::optional<frame> open_frame(bytes_view bytes, frame_type type) {
     return frame{static_cast<std::uint8_t>(bytes[1]), checksum, covered.subspan(2)};
 }
 
-inline void write_member(writer& out, member_id who) {
-    out.number(who.id);
-    out.uuid(who.store);
-}
 inline member_id read_member(reader& in) { return {in.number<node_id>(), in.uuid<incarnation>()}; }
 
 /// Frames that wait for `flush`, each with a number. Its memory is reused.

@@ -55,23 +55,16 @@ inline constexpr std::uint8_t probe_kind = 128;
 inline constexpr std::uint16_t wire_version = 6;
 
 inline std::size_t begin_packet(writer& out, envelope const& e, std::uint8_t kind) {
-    auto const offset = begin_frame(out, frame_type::message);
-    out.u8(format_version);  // the newest that the sender reads, for upgrades one by one
+    // The first field is the newest version that the sender reads, for upgrades one by one.
+    auto const offset = begin_frame(out, frame_type::message, format_version);
     out.text(e.name);
-    out.u32(e.policies);
-    out.uuid(e.cluster);
-    out.u8(kind);
+    write_fields(out, e.policies, e.cluster.high, e.cluster.low, kind);
     return offset;
 }
 
 [[gnu::cold]] inline void write_packet(writer& out, envelope const& e, probe const& p) {
     auto const offset = begin_packet(out, e, probe_kind);
-    write_member(out, p.from);
-    write_member(out, p.to);
-    out.number(p.start);
-    out.u64(p.round);
-    out.u32(p.plan);
-    out.u8(p.excludes ? 1 : 0);
+    write_fields(out, p.from, p.to, p.start, p.round, p.plan, p.excludes);
     end_frame(out, offset);
 }
 

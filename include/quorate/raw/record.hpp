@@ -89,13 +89,8 @@ struct snapshot_header {
 
 [[gnu::cold]] inline void write_state(writer& out, hard_state const& s) {
     out.text(s.name);
-    write_member(out, s.self);
-    out.uuid(s.cluster);
-    out.number(s.start);
-    out.u64(s.nonce);
-    out.number(s.ballot.term);
-    write_member(out, s.ballot.voted_for);
-    out.number(s.joined);
+    write_fields(out, s.self, s.cluster.high, s.cluster.low, s.start, s.nonce, s.ballot.term,
+                 s.ballot.voted_for, s.joined);
     write_base(out, s.base);
     out.u64(s.first_key);
 }
@@ -119,15 +114,9 @@ struct snapshot_header {
 /// Returns the record's checksum. `state` may be null.
 inline std::uint32_t write_record(writer& out, record_head const& head, hard_state const* state,
                                   entry_runs const& entries) {
-    auto const offset = begin_frame(out, frame_type::record);
-    out.u64(head.key);
-    out.u32(head.previous);
-    out.u64(head.store);
-    out.number(head.commit);
-    out.number(head.kept);
-    out.u32(head.count);
-    out.u64(head.durable_key);
-    out.u8(state ? 1 : 0);
+    auto const offset =
+        begin_frame(out, frame_type::record, head.key, head.previous, head.store, head.commit,
+                    head.kept, head.count, head.durable_key, state != nullptr);
     if (state) write_state(out, *state);
     for (auto const& run : entries) out.bytes(run.bytes.view());
     return end_frame(out, offset);

@@ -134,8 +134,7 @@ private:
     }
 
     bool read_next(protocol<Rules>& p, log_index stable) {
-        run_ = {};
-        offset_ = 0;
+        if (std::exchange(offset_, 0) != 0) run_ = {};
         if (stable <= applied_) return false;
         if (next_run_ == runs_.size()) {
             auto const count = std::min<std::uint64_t>(stable - applied_, steps_max);
