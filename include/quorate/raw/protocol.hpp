@@ -65,6 +65,7 @@ public:
     failure const& error() const { return error_; }
     instant now() const { return now_; }
     raw::envelope envelope() const { return {options_.cluster, policies_, log_.state().cluster}; }
+    bool is_loading() const { return static_cast<bool>(loader_.wanted()); }
     bool leads() const { return raft_.current_role() == role::leader; }
 
     /// `flush` has something to look at.

@@ -66,7 +66,7 @@ private:
 ///     ~program();
 ///     raw_node<...>& node();
 ///     void receive(bytes_view message);
-///     // One turn of the loop. It waits for the background work of the previous turn.
+///     // One turn of the loop. At its end, it waits for the background work.
 ///     void turn();
 ///     // Proposes a command that depends on the number. The outcome does not matter.
 ///     void write(std::uint64_t number);
@@ -208,7 +208,8 @@ private:
                     std::exchange(h.has_retried, false)
                         ? "never retry a failed sync"
                         : "report only after the syncs of the file and of its new name "
-                          "have succeeded, and recover all that is stored");
+                          "have succeeded, recover all that is stored, and keep the key that "
+                          "discard_before names");
         expect_kept(h, h.used, "found at an earlier start; ",
                     "sync files and directories before the first flush");
     }
@@ -276,8 +277,18 @@ private:
         for (auto& h : hosts_)
             if (lags(h))
                 report(h, codecs::concat({"does not reach entry ", goal.value,
-                                          " after the faults have ended; check bootstrap, tick, "
-                                          "flush, durable, load and fetch_snapshot"}));
+                                          " after the faults have ended; ", why_stuck(h)}));
+    }
+    static char const* why_stuck(host& h) {
+        if (h.program) {
+            auto const& protocol = raw::access::protocol_of(h.program->node());
+            if (log_of(h).durable_key() == h.recovered.key) return "it has never called durable";
+            if (protocol.is_loading())
+                return "it has not answered load with all keys, the last included";
+            if (protocol.raft().state().incoming)
+                return "fetch_snapshot has not led to snapshot_saved";
+        }
+        return "check bootstrap, tick, flush and send, and the leader's load";
     }
 
     /// A later record proves that the damaged one was durable. The program may refuse to start,

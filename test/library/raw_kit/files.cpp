@@ -82,7 +82,7 @@ BOOST_AUTO_TEST_CASE(broken_snapshots_are_found) {
     expect(bug::reports_snapshot_early, "has lost snapshot");
     expect(bug::no_snapshot_sync, "snapshot");
     expect(bug::restores_nothing, "has another state");
-    expect(bug::never_fetches, "does not reach entry");
+    expect(bug::never_fetches, "fetch_snapshot has not led");
 }
 
 BOOST_AUTO_TEST_CASE(broken_loops_are_found) {
