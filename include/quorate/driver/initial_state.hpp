@@ -70,9 +70,16 @@ struct initial_state {
     bool awaits_import = false;  ///< by its own options
     /// The program may give all nodes the same state. Nothing if that cannot be checked.
     std::optional<state_summary> summary{};
+    /// The version of a state that was not examined, because the program may be using its store.
+    std::optional<std::uint32_t> unexamined{};
 
     /// Whether the node may join this cluster, which is none if it is not known yet.
     [[gnu::cold]] failure check_joining(cluster_id cluster) const {
+        if (unexamined && cluster && !may_be_replaced &&
+            state_tag::in_cluster(cluster, *unexamined) == state_tag::imported())
+            return {errc::store_foreign,
+                    "this cluster began with imported data, which could erase this node's; give "
+                    "this node the same import_from (--import-from) as the others"};
         auto const first = founders(cluster);
         // Only without an import can a state be that of all members, or a node's own settings.
         bool const may_lose_data = awaits_import || first == state_tag::imported()

@@ -51,6 +51,8 @@ struct survey_options {
         out.has_data = found == data_presence::certain;
         if (bad || out.has_data) return bad;
     }
+    if (!must_know && machine.traits().should_load_in_place)
+        out.unexamined = machine.traits().own_version;
     if (!out.summary) out.summary = machine.summary();
     if (!must_know && out.summary)
         static_cast<void>(machine.find_data(out.summary, options.is_hosted, found));
