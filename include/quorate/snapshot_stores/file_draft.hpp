@@ -141,7 +141,7 @@ private:
     writer encoded_head() {
         writer out;
         encode_head(out, head_, linking_ ? linked_snapshot_magic : snapshot_magic);
-        layout_ = {out.size(), head_.chunk_bytes, linking_ != nullptr};
+        layout_ = {out.size(), head_.chunk_bytes};
         return out;
     }
     /// The chunk at the front; behind it stands the next one, or nothing, or the foot.

@@ -29,7 +29,7 @@
 
 namespace quorate::inline v1::snapshot_stores {
 
-/// Snapshots in files, one file each, over the same file policy as the write-ahead log.
+/// Snapshots in files, over the same file policy as the write-ahead log.
 /// doc/formats/snapshot.md has the format.
 ///
 /// The store has a directory of its own, such as `snapshots` in that of the log. There it removes

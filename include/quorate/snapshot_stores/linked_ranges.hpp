@@ -94,12 +94,17 @@ struct linked_ranges {
     std::vector<linked_range> all;
 };
 
-/// A snapshot is damaged if one of its range files cannot be opened.
+/// A snapshot is damaged if one of its range files is missing, but not if it is only unreadable.
 template <class Files>
 failure open_range(Files& files, std::string const& snapshot, linked_range const& range,
                    typename Files::file& out) {
-    auto bad = files.open(range.path(snapshot), log_stores::file_mode::read, out);
-    if (bad && bad.code != errc::store_shortage) bad.code = errc::store_corrupt;
+    auto const path = range.path(snapshot);
+    auto bad = files.open(path, log_stores::file_mode::read, out);
+    auto const slash = path.rfind('/');
+    std::vector<std::string> names;
+    if (bad && !files.list(slash == path.npos ? "." : path.substr(0, slash), names) &&
+        std::ranges::find(names, path.substr(slash + 1)) == names.end())
+        bad.code = errc::store_corrupt;
     return bad;
 }
 

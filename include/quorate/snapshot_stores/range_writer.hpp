@@ -66,14 +66,19 @@ class range_writer {
     /// Adds the range that the middle part of the next chunk announces, and updates `parts`.
     static bool add_announced(draft& d, bytes_view middle, chunk_parts& parts) {
         std::string_view const text{reinterpret_cast<char const*>(middle.data()), middle.size()};
-        auto const found = text.find(range_marker);
-        if (found == text.npos) return false;
-        reader in{middle.subspan(found + range_marker.size())};
-        auto const size = in.u64();
-        auto const at = d.order_.digest().bytes + parts.front.size + middle.size() - in.remaining();
-        if (!in.ok() || !d.ranges_.add(at, size, d.layout_, promised(d).bytes)) return false;
-        parts = d.ranges_.split(d.layout_, d.chunks(), parts.front.size + parts.middle_size);
-        return true;
+        auto const end = d.order_.digest().bytes + parts.front.size + middle.size();
+        // Files that are too small for a range have a marker too.
+        for (auto at = text.find(range_marker); at != text.npos;
+             at = text.find(range_marker, at + 1)) {
+            reader in{middle.subspan(at + range_marker.size())};
+            auto const size = in.u64();
+            if (!in.ok() ||
+                !d.ranges_.add(end - in.remaining(), size, d.layout_, promised(d).bytes))
+                continue;
+            parts = d.ranges_.split(d.layout_, d.chunks(), parts.front.size + parts.middle_size);
+            return true;
+        }
+        return false;
     }
     static failure write_part(draft& d, chunk_parts::linked_part const& part, bytes_view bytes) {
         if (bytes.empty()) return {};

@@ -4,12 +4,15 @@
 // Machines that wrap a store which outlives them.
 #include <array>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/thread_pool.hpp>
+#include <boost/asio/use_future.hpp>
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
 #include <functional>
+#include <future>
 #include <map>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/node.hpp>
@@ -18,10 +21,12 @@
 #include <quorate/with_time.hpp>
 #include <stdexcept>
 #include <string>
+#include <support/lone_node.hpp>
 #include <support/temporary_directory.hpp>
 #include <variant>
 #include <vector>
 #include "embedded_cluster.hpp"
+#include "three_nodes.hpp"
 
 BOOST_AUTO_TEST_SUITE(node_loading_in_place)
 
@@ -107,6 +112,29 @@ struct checkpoints {
 
     till* to;
     std::filesystem::path staging;
+};
+
+/// Its store has one immutable file.
+struct one_table {
+    using command = int;
+    using result = int;
+    static constexpr bool loads_in_place = true;
+
+    static result apply(command c) { return c; }
+    void commit(quorate::machine_position const& p) const { to->position = p; }
+    quorate::machine_position position() const { return to->position; }
+    static std::uint64_t sync_commits() { return 8; }
+    static bool has_data() { return false; }
+    static bool is_immutable_file(std::filesystem::path const&) { return true; }
+    std::filesystem::path staging_directory() const { return table.parent_path() / "staging"; }
+    void save_files(std::filesystem::path const& folder) const {
+        std::filesystem::create_directory(folder);
+        std::filesystem::create_hard_link(table, folder / "table");
+    }
+    void load_files(std::filesystem::path const&) const { ++to->loads; }
+
+    till* to;
+    std::filesystem::path table;
 };
 
 template <class Machine>
@@ -311,5 +339,52 @@ BOOST_AUTO_TEST_CASE(files_carry_sessions_and_time_through_an_interrupted_load) 
     c.take_snapshots();
     BOOST_TEST(c.until([&] { return c.was_told("the state of node 3 differs"); }));
 }
+
+BOOST_AUTO_TEST_CASE(a_store_that_was_not_examined_does_not_join_an_import) {
+    tills stores;
+    stores[1].total = stores[3].total = 40;
+    embedded_cluster<pointer> c{over<pointer>(stores)};
+    c.configure = [](auto& o) { o.import_from = {o.id.value == 3 ? 0U : 1U}; };
+    c.launch_all();
+    BOOST_TEST(c.stops_with(3, "the same import_from"));
+    BOOST_TEST(stores[3].loads == 0);
+}
+
+#ifndef _WIN32
+// (rule: damaged-snapshot-is-replaced)
+BOOST_AUTO_TEST_CASE(damage_of_a_shared_file_never_enters_a_new_snapshot) {
+    using boost::asio::use_future;
+    wal_test::temporary_directory const directory;
+    auto const table = std::filesystem::path{directory.path()} / "table";
+    std::ofstream{table} << std::string(1U << 20U, 'a');
+    till store;
+    auto const run_and_save = [&] {
+        boost::asio::io_context context;
+        boost::asio::thread_pool disk{1};
+        quorate::node<one_table> node{context.get_executor(),
+                                      lone_node_options(directory.path(), disk),
+                                      one_table{&store, table}};
+        auto const wait = [&](auto future) {
+            while (future.wait_for(0s) != std::future_status::ready) {
+                context.restart();
+                context.run_one_for(10ms);
+            }
+        };
+        wait(node.async_bootstrap({{{1}, "127.0.0.1:0"}}, use_future));
+        wait(node.async_wait(quorate::until::leader_known, use_future));
+        wait(node.async_propose(1, use_future));
+        wait(node.async_take_snapshot(use_future));
+        wait(node.async_stop(use_future));
+        return node.status().failure.code;
+    };
+    BOOST_CHECK(run_and_save() == quorate::errc::ok);
+    std::fstream{table} << 'b';
+    for (int start = 0; start != 2; ++start)
+        BOOST_CHECK(run_and_save() == quorate::errc::store_corrupt);
+    std::filesystem::resize_file(table, 1U << 19U);
+    BOOST_CHECK(run_and_save() == quorate::errc::store_corrupt);
+    BOOST_TEST(store.loads == 0);
+}
+#endif
 
 BOOST_AUTO_TEST_SUITE_END()

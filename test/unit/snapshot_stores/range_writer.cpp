@@ -210,4 +210,26 @@ BOOST_AUTO_TEST_CASE(damage_of_any_byte_or_file_is_found) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(a_small_file_does_not_hide_the_next_range) {
+    marked_state const m{{{20, 10}, {50, 600}}};
+    crash_disk disk;
+    auto s = opened(disk);
+    BOOST_REQUIRE(!m.receive(s));
+    BOOST_TEST(snapshot_files(disk) == 2);
+}
+
+BOOST_AUTO_TEST_CASE(a_range_that_cannot_be_opened_is_not_damaged) {
+    struct refusing : crash_files {
+        static failure open(std::string const&, log_stores::file_mode, file&) {
+            return {errc::store_io, "permission denied"};
+        }
+    };
+    crash_disk disk;
+    disk.make_directory("d");
+    disk.open_or_create("d/1.snp.30.range");
+    refusing files{crash_files{disk}};
+    refusing::file out;
+    BOOST_CHECK(snapshot_stores::open_range(files, "d/1.snp", {30}, out).code == errc::store_io);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

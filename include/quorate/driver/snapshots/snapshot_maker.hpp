@@ -127,7 +127,14 @@ private:
         return freezes_ ? finish(machine) : failure{};
     }
     failure finish(hosted_machine& machine) {
+        // Both snapshots may share a file, whose damage must not get valid checksums.
+        bool const reads_first = machine.traits().linking && before_.at.index;
+        if (reads_first) damage_ = shelf_.verify(before_, saving_, false);
         auto bad = shelf_.use([&](store_type& s) -> failure {
+            if (damage_) {
+                s.abandon(*draft_);
+                return saving_.must_end ? std::exchange(damage_, {}) : damage_;
+            }
             auto [id, unfinished] = s.finish(*draft_);
             if (unfinished) return s.abandon(*draft_), std::move(unfinished);
             made_ = id;
@@ -135,7 +142,7 @@ private:
         });
         draft_.reset();
         if (!bad) bad = check_loads(machine);
-        if (!bad && before_.at.index) damage_ = read_before();
+        if (!bad && before_.at.index && !reads_first) damage_ = read_before();
         return bad;
     }
     /// Removes the new snapshot if the machine cannot load it (rule: saved-states-load).

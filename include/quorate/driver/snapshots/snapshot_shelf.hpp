@@ -29,6 +29,14 @@
 
 namespace quorate::inline v1::driver {
 
+/// A new snapshot cannot replace a damaged one that shares files with the state machine.
+[[gnu::cold]] inline failure shared_damage(std::string const& what) {
+    return {errc::store_corrupt,
+            what +
+                "; the state machine shares files with this snapshot, and may be damaged too; "
+                "replace this node, or verify its store and then delete the snapshot"};
+}
+
 /// The two that a node needs: the newest one that its log reaches, and the one before it. Either is
 /// none if there is none.
 struct kept_snapshots {
@@ -90,6 +98,7 @@ public:
         if (own.at.index) {
             if (own.store != log.identity.store) return foreign(own, log);
             if (held.holds(own.at)) {
+                if (found.is_damaged && machine.traits().linking) return shared_damage(found.note);
                 std::erase_if(usable, is_beyond);
                 start_->held_payload_bytes = machine.payload_bytes();
                 return go_on(own.at.index, usable);

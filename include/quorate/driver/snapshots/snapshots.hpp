@@ -418,6 +418,8 @@ private:
         auto const& [what, bad] = unreadable;
         if (database_ && what != schedule_.newest()) return;  // it was deleted on purpose
         if (!bad || bad.code == errc::store_shortage || !schedule_.lose(what)) return;
+        if (machine_.traits().linking && bad.code == errc::store_corrupt)
+            return pump_.fail(shared_damage(bad.text));
         failure_.get_or_make() = {bad.code, codecs::concat({"a snapshot cannot be read: ", bad.text,
                                                             "; a new snapshot will replace it"})};
         next_try_ = pump_.now();
@@ -481,13 +483,13 @@ private:
         if (!is_over || !pump_.raft()->last_index()) return;
         keep_snapshot();
         auto const now = pump_.now();
+        lose(maker_->take_damage());  // it must not count when the log is cut
         if (auto const bad = maker_->take_failure()) {
             schedule_.failed(now);
             if (bad.code == errc::store_full) receiver_.make_room();
             callers_.on_ended(bad.code, {});
             return tell_failure("no snapshot was made: ", bad, schedule_.pause());
         }
-        lose(maker_->take_damage());  // it must not count when the log is cut
         tell_success();
         if (schedule_.taken(maker_->made())) cut_log();
         if (machine_.traits().is_comparable()) {
