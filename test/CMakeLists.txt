@@ -81,7 +81,7 @@ target_compile_options(scripts PRIVATE "$<$<NOT:$<BOOL:${QUORATE_PRECOMPILE}>>:-
 quorate_check(scripts 120 <scripts> "${here}/protocol/scripts")
 quorate_check(stock_http 900 "${here}/servers/stock/run" <stock> <quoratectl>)
 quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
-quorate_suite(raw 600 library/raw)
+quorate_suite(raw 600 library/raw EXCEPT ${elsewhere})
 quorate_check(raw_cluster 60 <raw_cluster> SAYS "request 3 is done. the state is .hello.")
 
 # --- test/run --rest: the same build, with optimized servers --------------------------------------

@@ -127,4 +127,23 @@ BOOST_AUTO_TEST_CASE(a_snapshot_without_the_callbacks_stops_the_node) {
     BOOST_CHECK(c[1].raft->flush(io).code == errc::option_invalid);
 }
 
+BOOST_AUTO_TEST_CASE(the_read_of_a_single_node_needs_only_a_flush) {
+    cluster c{{.nobody_else = true}};
+    c.begin_bootstrap(1, {majority::of(1)});
+    c.run();
+    BOOST_REQUIRE(!c[1].raft->read(1, c.now));
+    c[1].flush();
+    BOOST_CHECK(c[1].has_ended(1));
+}
+
+BOOST_AUTO_TEST_CASE(a_commit_index_waits_for_only_one_flush) {
+    cluster c;
+    c.bootstrap();
+    c[1].propose("a", 1);
+    c.run(3);
+    BOOST_REQUIRE(c[1].has_ended(1) && c.wire.empty() && c[1].raft->deadline() == c.now);
+    c[1].flush();
+    BOOST_CHECK(c.wire.size() == 2 && c.now < c[1].raft->deadline());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
