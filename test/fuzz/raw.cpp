@@ -49,7 +49,7 @@ void forge(std::string& frame, fuzz::input& in) {
     write_checksum(frame);
 }
 
-void forge_record(server& s, fuzz::input& in) {
+void forge_record(test_node& s, fuzz::input& in) {
     if (s.disk.empty()) return;
     auto record = std::prev(s.disk.end(), static_cast<long>(1 + in.u8() % s.disk.size()));
     forge(record->second, in);

@@ -126,7 +126,7 @@ BOOST_AUTO_TEST_CASE(foreign_and_damaged_messages_get_their_error) {
     c[1].propose("a", 1);
     c[1].flush();
     auto const sent = c.wire.at(0).bytes;
-    auto const code = [&](server& s, std::string_view bytes) {
+    auto const code = [&](test_node& s, std::string_view bytes) {
         return s.raft->receive(view(bytes), c.now).code;
     };
     BOOST_CHECK(code(c[3], sent) == errc::node_not_found);

@@ -43,7 +43,7 @@ struct saved {
     std::string state;
 };
 
-struct server {
+struct test_node {
     raw_options options;
     std::vector<letter>* wire = nullptr;
     instant const* now = nullptr;
@@ -128,7 +128,7 @@ inline raw_membership<majority> const three{majority::of(1, 2, 3)};
 struct cluster {
     instant now;
     std::vector<letter> wire;
-    std::deque<server> servers;
+    std::deque<test_node> servers;
     std::uint64_t last_tag = 1000;
 
     /// Four nodes with empty storage.
@@ -141,7 +141,7 @@ struct cluster {
         }
     }
 
-    server& operator[](std::uint64_t id) { return servers.at(id - 1); }
+    test_node& operator[](std::uint64_t id) { return servers.at(id - 1); }
 
     /// Each step delivers the messages, and takes 10 ms.
     void run(int steps = 30) {
