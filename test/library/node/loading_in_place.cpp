@@ -23,6 +23,8 @@
 #include <string>
 #include <support/lone_node.hpp>
 #include <support/temporary_directory.hpp>
+#include <tuple>
+#include <type_traits>
 #include <variant>
 #include <vector>
 #include "embedded_cluster.hpp"
@@ -352,7 +354,8 @@ BOOST_AUTO_TEST_CASE(a_store_that_was_not_examined_does_not_join_an_import) {
 
 #ifndef _WIN32
 // (rule: damaged-snapshot-is-replaced)
-BOOST_AUTO_TEST_CASE(damage_of_a_shared_file_never_enters_a_new_snapshot) {
+using both_modes = std::tuple<std::false_type, std::true_type>;
+BOOST_AUTO_TEST_CASE_TEMPLATE(damage_of_a_shared_file_enters_no_snapshot, OnDemand, both_modes) {
     using boost::asio::use_future;
     wal_test::temporary_directory const directory;
     auto const table = std::filesystem::path{directory.path()} / "table";
@@ -361,9 +364,9 @@ BOOST_AUTO_TEST_CASE(damage_of_a_shared_file_never_enters_a_new_snapshot) {
     auto const run_and_save = [&] {
         boost::asio::io_context context;
         boost::asio::thread_pool disk{1};
-        quorate::node<one_table> node{context.get_executor(),
-                                      lone_node_options(directory.path(), disk),
-                                      one_table{&store, table}};
+        auto options = lone_node_options(directory.path(), disk);
+        options.snapshots_on_demand = OnDemand::value;
+        quorate::node<one_table> node{context.get_executor(), options, one_table{&store, table}};
         auto const wait = [&](auto future) {
             while (future.wait_for(0s) != std::future_status::ready) {
                 context.restart();

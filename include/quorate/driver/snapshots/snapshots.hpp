@@ -90,6 +90,12 @@ public:
         auto& progress = says_.board().opening();
         return guarded("the snapshot store", [&] {
             auto bad = shelf_.restore(log, machine_.hosted(), progress, options_.replace_data);
+            // No later save compares a database's shared files with this snapshot.
+            auto const& newest = shelf_.restored().newest;
+            if (!bad && database_ && machine_.traits().linking && newest.at.index) {
+                bad = shelf_.verify(newest, progress, true);
+                if (bad.code == errc::store_corrupt) return shared_damage(bad.text);
+            }
             return bad || !was_cut_off(log) ? bad : shelf_.remove_imports();
         });
     }
@@ -418,7 +424,8 @@ private:
         auto const& [what, bad] = unreadable;
         if (database_ && what != schedule_.newest()) return;  // it was deleted on purpose
         if (!bad || bad.code == errc::store_shortage || !schedule_.lose(what)) return;
-        if (machine_.traits().linking && bad.code == errc::store_corrupt)
+        if (machine_.traits().linking &&
+            (bad.code == errc::store_corrupt || bad.code == errc::store_io))
             return pump_.fail(shared_damage(bad.text));
         failure_.get_or_make() = {bad.code, codecs::concat({"a snapshot cannot be read: ", bad.text,
                                                             "; a new snapshot will replace it"})};
@@ -488,7 +495,8 @@ private:
             schedule_.failed(now);
             if (bad.code == errc::store_full) receiver_.make_room();
             callers_.on_ended(bad.code, {});
-            return tell_failure("no snapshot was made: ", bad, schedule_.pause());
+            if (pump_.works()) tell_failure("no snapshot was made: ", bad, schedule_.pause());
+            return;
         }
         tell_success();
         if (schedule_.taken(maker_->made())) cut_log();
