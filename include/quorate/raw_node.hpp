@@ -256,16 +256,15 @@ public:
     }
 
     /// Reports how many bytes of the snapshot the current fetch has got in all. If they do not rise
-    /// for three election timeouts, `fetch_snapshot` is called again; after ten, the leader stops
-    /// waiting.
+    /// for three election timeouts, `fetch_snapshot` is called again. The leader stops waiting
+    /// after ten in which no attempt has got further than the earlier ones.
     void snapshot_progress(std::uint64_t total, instant now) {
-        if (protocol_.advance(now))
-            protocol_.step([&](auto& raft, auto&) { raft.fetched(total, total, protocol_.now()); });
+        if (protocol_.advance(now)) protocol_.fetched(total);
     }
 
     /// Reports that a saved or fetched snapshot is durable. Afterwards, the snapshots before
-    /// `status().snapshot` may be deleted. Errors: log_cut (there is a newer one), store_foreign,
-    /// store_corrupt, store_version, configuration_invalid, or `error()`.
+    /// `status().snapshot` may be deleted, once nobody reads them. Errors: log_cut (there is a
+    /// newer one), store_foreign, store_corrupt, store_version, configuration_invalid, or `error()`.
     failure snapshot_saved(bytes_view header, instant now) {
         if (!protocol_.advance(now)) return error();
         raw::snapshot_header h;

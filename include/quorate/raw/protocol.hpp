@@ -150,6 +150,15 @@ public:
         obey({}, {});
     }
 
+    /// A second attempt is no progress for the core until it gets further than the first. Otherwise
+    /// one that always fails would keep a change open. It must not be interrupted, though.
+    void fetched(std::uint64_t total) {
+        raft_.fetched(total, total, now_);
+        if (std::exchange(fetch_.total, total) != total)
+            fetch_.stalls_at = now_ + core::stall_timeouts * options_.core.election_timeout;
+    }
+    void end_fetch() { fetch_ = {}; }
+
     void applied(log_index upto) { raft_.applied(upto); }
 
     void loaded(std::uint64_t key, bytes_view record) {
@@ -297,7 +306,7 @@ private:
         for (auto const& l : e.loads) unserved_.push_back(l);
         for (auto const& r : e.reads) requests_.on_released(r);
         if (!e.reads.empty()) wake();
-        if (e.fetch) fetch_from_ = e.fetch->from.id;
+        if (e.fetch && fetch_.stalls_at <= now_) fetch_from_ = e.fetch->from.id;
         if (e.office_changed) requests_.end_uncommitted(raft_.state().log, raft_.commit());
         if (e.transfer_ended) requests_.end(requests_.transfer, request_error(*e.transfer_ended));
         if (e.change_ended) requests_.end(requests_.change, change_error(*e.change_ended));
@@ -310,6 +319,11 @@ private:
                                          " did not catch up, so the members are as before; check "
                                          "that node, and try again"})};
     }
+
+    struct fetch_progress {
+        std::uint64_t total = 0;
+        instant stalls_at = instant::min();
+    };
 
     /// Bounds the messages that wait for `flush`, and the records that wait for `durable`.
     static constexpr std::size_t queue_max = 65536;
@@ -330,6 +344,7 @@ private:
     std::vector<core::load_request> unserved_;
     std::size_t load_turn_ = 0;
     node_id fetch_from_;
+    fetch_progress fetch_;
     bool is_awake_ = true;
     bool commit_waits_ = false;
     bool commit_may_wait_ = true;

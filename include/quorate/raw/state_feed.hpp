@@ -73,6 +73,7 @@ public:
         });
         snapshot_ = at;
         must_restore_ = must_restore_ || applied_ < p.raft().base().index;
+        if (applied_ < at.index) p.end_fetch();
         compact_at_ = p.now();
         return {};
     }

@@ -297,4 +297,38 @@ BOOST_AUTO_TEST_CASE(a_missing_record_is_noticed_even_if_it_has_no_entries) {
     BOOST_CHECK(c[2].flush() == errc::store_corrupt);
 }
 
+BOOST_AUTO_TEST_CASE(a_second_attempt_to_fetch_is_repeated_only_when_it_stalls) {
+    cluster c;
+    c.bootstrap();
+    c[3].is_cut_off = true;
+    c.write("a");
+    c.compact(1);
+    c[3].is_cut_off = false;
+    c.run(50);
+    c[3].fetch_from = {};
+    for (std::uint64_t const total : {1000U, 1U, 2U, 3U, 4U}) {
+        c[3].raft->snapshot_progress(total, c.now);
+        c.run(100);
+    }
+    BOOST_CHECK(!c[3].fetch_from);
+    c.run(650);
+    BOOST_CHECK(c[3].fetch_from);
+}
+
+// (rule: committed-entries-stay)
+BOOST_AUTO_TEST_CASE(an_entry_is_not_applied_before_the_term_that_committed_it_is_durable) {
+    cluster c;
+    c.begin_bootstrap(1, {three.quorum, {{4}}});
+    c.run();
+    c[1].propose("a", 1);
+    c.run(2);
+    c[1].is_cut_off = true;
+    c[4].syncs = false;
+    c.run(400);
+    BOOST_CHECK(c[4].raft->status().commit >= log_index{3} && c[4].state.empty());
+    c[4].sync();
+    c.run(1);
+    BOOST_TEST(c[4].state == "a");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

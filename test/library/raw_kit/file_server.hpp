@@ -41,7 +41,8 @@ enum class bug : std::uint8_t {
     flushes_at_start,
 };
 
-/// A program with a log file and a snapshot file, and at most one bug.
+/// A program with a log file and a snapshot file, and at most one bug. It survives only the kit's
+/// faults and sizes; example/raw_server is the one to copy.
 class server {
 public:
     static inline bug has = bug::none;
