@@ -264,7 +264,8 @@ public:
 
     /// Reports that a saved or fetched snapshot is durable. Afterwards, the snapshots before
     /// `status().snapshot` may be deleted, once nobody reads them. Errors: log_cut (there is a
-    /// newer one), store_foreign, store_corrupt, store_version, configuration_invalid, or `error()`.
+    /// newer one), store_foreign, store_corrupt, store_version, configuration_invalid, or
+    /// `error()`.
     failure snapshot_saved(bytes_view header, instant now) {
         if (!protocol_.advance(now)) return error();
         raw::snapshot_header h;
