@@ -13,7 +13,8 @@
 
 BOOST_AUTO_TEST_SUITE(raw_kit_files)
 
-using namespace raw_kit;
+using raw_kit::bug;
+using raw_kit::server;
 
 struct adapter {
     server s;  // your code; it takes the time from env.now(), and sends with env.send(to, bytes)
