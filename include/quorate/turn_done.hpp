@@ -99,8 +99,11 @@ public:
     }
     turn_done(turn_done const& other) : turn_done{other.signal_} {}
     turn_done(turn_done&&) noexcept = default;
-    turn_done& operator=(turn_done other) noexcept {
-        signal_.swap(other.signal_);
+    // Not one operator that takes a value, for the same reason as in shared_bytes.
+    turn_done& operator=(turn_done const& other) noexcept { return *this = turn_done{other}; }
+    turn_done& operator=(turn_done&& other) noexcept {
+        turn_done taken{std::move(other)};
+        signal_.swap(taken.signal_);
         return *this;
     }
     ~turn_done() {

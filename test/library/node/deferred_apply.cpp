@@ -218,4 +218,18 @@ BOOST_AUTO_TEST_CASE(sessions_keep_a_late_result_and_pass_it_on_in_snapshots) {
     BOOST_TEST(c.read(3, [](machine const& m) { return m.machine().value(); }) == 9);
 }
 
+template <class>
+struct holder {
+    void drop() { done = {}; }
+    quorate::turn_done done;
+};
+
+BOOST_AUTO_TEST_CASE(a_completion_that_a_template_overwrites_counts_as_dropped) {
+    quorate::machines::apply_signal::pointer const signal{new quorate::machines::apply_signal};
+    holder<int> h{quorate::turn_done{signal}};
+    h.drop();
+    BOOST_REQUIRE(signal->is_finished());
+    BOOST_CHECK(signal->wait().code == quorate::errc::machine_failed);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
