@@ -46,7 +46,7 @@ namespace quorate::inline v1 {
 ///     void load(std::uint64_t first, std::uint64_t last);
 ///     // Executes a committed command. Indexes rise, with gaps.
 ///     void apply(log_index index, bytes_view command);
-///     // Ends an accepted request. Only `outcome_unknown` is an error that may have an effect.
+///     // Ends an accepted request. After `outcome_unknown`, it may still take effect.
 ///     void completed(std::uint64_t tag, failure const& error);
 ///
 /// For snapshots it has all of the following. Without them, the log is never compacted.

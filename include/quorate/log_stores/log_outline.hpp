@@ -13,7 +13,7 @@ namespace quorate::inline v1::log_stores {
 
 /// What `open` tells of the entries of a log without their payloads: their terms as runs, and the
 /// configurations, those of the base in front, still encoded. Invariant: both ascend by index, and
-/// neither says anything behind the last entry.
+/// neither reaches beyond the last entry.
 struct log_outline {
     std::vector<term_run> terms;
     std::vector<stored_configuration> configurations;
@@ -24,7 +24,7 @@ struct log_outline {
         return above == terms.begin() ? base : log_id{(above - 1)->term, i};
     }
 
-    /// Precondition: the entry stands behind the last one.
+    /// Precondition: the entry follows the last one.
     void append(log_id id) {
         if (terms.empty() || terms.back().term != id.term) terms.push_back({id.term, id.index});
     }
@@ -37,7 +37,7 @@ struct log_outline {
         while (!configurations.empty() && configurations.back().at.index > i)
             configurations.pop_back();
     }
-    /// Precondition: an entry stands behind base.at; otherwise reset_to does the same.
+    /// Precondition: an entry follows base.at; otherwise reset_to does the same.
     void compact_to(log_base const& base) {
         auto const first = next(base.at.index);
         auto const above = std::ranges::upper_bound(terms, first, {}, &term_run::first);
