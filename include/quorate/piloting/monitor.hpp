@@ -12,6 +12,7 @@
 #include <quorate/membership/placement.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/node/status.hpp>
+#include <quorate/piloting/failure_timer.hpp>
 #include <quorate/piloting/observation.hpp>
 #include <quorate/piloting/options.hpp>
 #include <quorate/piloting/situation.hpp>
@@ -88,9 +89,8 @@ private:
         incarnation other_store{};
         server_health health = server_health::catching_up;
         duration since{};
-        duration failed_for{};
-        duration sound_for{};  ///< without a failure
-        log_index goal{};      ///< the commit index when it last reached its goal
+        failure_timer timer{};
+        log_index goal{};  ///< the commit index when it last reached its goal
         duration chasing_for{};
         bool kept_up = false;        ///< it reached its last goal in time
         std::uint64_t progress = 0;  ///< changes when it stores entries or snapshot chunks
@@ -114,7 +114,7 @@ private:
         auto& t = tracks_[who.id];
         // The timer of failures belongs to the ID: it goes on through a readmission that fails.
         if (t.store != who.store) {
-            t = {.store = who.store, .failed_for = t.failed_for, .goal = seen.status.commit};
+            t = {.store = who.store, .timer = {t.timer.failed_for}, .goal = seen.status.commit};
             passed = {};
         }
         follow_log(t, m, seen.status, o, passed);
@@ -130,16 +130,14 @@ private:
         server s{{who.id, m.what.address, m.zone, role, m.witness, health, t.since}};
         // A new store has yet to show that it works.
         bool const is_sound = !s.is_failing() && (health == server_health::working || m.match);
-        t.sound_for = is_sound ? t.sound_for + passed : duration{};
-        if (o.stable_after <= t.sound_for) t.failed_for = {};
-        else if (s.is_failing() || t.failed_for != duration{}) t.failed_for += passed;
+        t.timer.advance(passed, s.is_failing(), is_sound, o.stable_after);
         s.store = who.store;
         s.priority = m.what.priority;
         s.leads = who.id == seen.status.id;
         s.other_store = other;
         if (membership::is_valid_zone(m.announced_zone)) s.announced_zone = m.announced_zone;
         s.lacks_autopilot = m.lacks_autopilot;
-        s.failed_for = t.failed_for;
+        s.failed_for = t.timer.failed_for;
         return s;
     }
     static void follow_log(track& t, member_report const& m, node_status const& leader,

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <quorate/membership/failure_margin.hpp>
 #include <quorate/piloting/situation.hpp>
 #include <quorate/quorum_system.hpp>
 #include <string>
