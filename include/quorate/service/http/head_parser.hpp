@@ -45,17 +45,23 @@ inline void split_target(std::string_view target, http_head& head) {
     head.path = target.empty() ? "/" : target;
 }
 
-inline http_response length_required() {
+/// RFC 9112, 6.3 requires status 400 unless the last transfer coding is chunked.
+inline http_response length_required(bool ends_with_chunked) {
     return bad_request(
         "send either a Content-Length or, with HTTP/1.1, Transfer-Encoding: "
         "chunked; the server accepts neither both nor another encoding",
-        411);
+        ends_with_chunked ? 411 : 400);
 }
 
 /// The refusal of a head that Beast accepted and that others could read in another way.
 inline std::optional<http_response> refuse_ambiguous(http_head const& head, std::string_view text) {
     // Beast accepts "gzip" beside a length, and lists of encodings (rule: length-is-required).
-    if (head.count("Transfer-Encoding") != 0 && !head.is_chunked) return length_required();
+    if (head.count("Transfer-Encoding") != 0 && !head.is_chunked) {
+        std::string_view last;
+        for (auto const& [name, value] : head.fields)
+            if (same_word(name, "Transfer-Encoding")) last = value;
+        return length_required(same_word(last.substr(last.find_last_of(", \t") + 1), "chunked"));
+    }
     for (auto const* name : {"Content-Length", "Host", "Authorization", "Content-Type"})
         if (head.count(name) > 1)
             return bad_request(std::string{"the header "} + name + " is given twice: send it once");
@@ -99,7 +105,7 @@ inline parsed_head parse_head(std::string_view input, std::size_t bytes_max) {
                                            "the request line and the header fields exceed " +
                                                std::to_string(bytes_max) +
                                                " bytes: send fewer or shorter headers"})};
-    if (ec == http::error::bad_transfer_encoding) return {.refusal = length_required()};
+    if (ec == http::error::bad_transfer_encoding) return {.refusal = length_required(false)};
     if (ec && input.starts_with('\x16'))
         return {.refusal = bad_request("this port has no TLS: use http://, not https://")};
     if (ec)

@@ -138,9 +138,11 @@ BOOST_AUTO_TEST_CASE(the_offers_of_ordinary_libraries_are_ignored) {
 // (rule: length-is-required)
 BOOST_AUTO_TEST_CASE(any_transfer_encoding_is_refused_except_chunked_alone) {
     std::string const start = "POST /a HTTP/1.1\r\nHost: h\r\nTransfer-Encoding: ";
-    BOOST_TEST(refusal_of(start + "gzip\r\nContent-Length: 2\r\n\r\n{}") == "411");
-    for (auto const* other : {"identity", "", "gzip, chunked", "chunked, chunked", "chunked;a",
-                              "chunked\r\nTransfer-Encoding: chunked"})
+    BOOST_TEST(refusal_of(start + "gzip\r\nContent-Length: 2\r\n\r\n{}") == "400");
+    for (auto const* other :
+         {"identity", "", "chunked, gzip", "chunked;a", "chunked\r\nTransfer-Encoding: chunked"})
+        BOOST_TEST(refusal_of(start + other + "\r\n\r\n0\r\n\r\n") == "400", other);
+    for (auto const* other : {"gzip, chunked", "chunked, chunked"})
         BOOST_TEST(refusal_of(start + other + "\r\n\r\n0\r\n\r\n") == "411", other);
     BOOST_TEST(refusal_of("POST /a HTTP/1.0\r\ntransfer-encoding: chunked\r\n\r\n0\r\n\r\n") ==
                "411");
