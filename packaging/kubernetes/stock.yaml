@@ -49,7 +49,7 @@ spec:
         - podSelector:
             matchLabels: {stock-client: "true"}
       ports: [{port: 7379}]
-    - ports: [{port: 7579}]  # only /metrics and /ready
+    - ports: [{port: 7579}]  # only /metrics and the probes
 ---
 # Kubernetes cannot tell voters from spares, so more replicas do not allow more evictions.
 apiVersion: policy/v1
@@ -137,6 +137,8 @@ spec:
             - --host=stock.$(NAMESPACE)
             - --host=stock.$(NAMESPACE).svc
             - --host=stock.$(NAMESPACE).svc.cluster.local
+            - --host=$(POD).stock-peers.$(NAMESPACE)
+            - --host=$(POD).stock-peers.$(NAMESPACE).svc.cluster.local
             - --stop-delay=3000  # until the service sends no more requests
           ports:
             - {name: client, containerPort: 7379}
@@ -155,7 +157,7 @@ spec:
             timeoutSeconds: 5
             failureThreshold: 12  # two minutes; keep it above the time to load a snapshot
           readinessProbe:
-            httpGet: {path: /ready, port: metrics}
+            httpGet: {path: /ready, port: metrics}  # for a witness, use /healthy
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3  # an election takes no server out of the service

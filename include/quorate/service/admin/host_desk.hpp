@@ -48,8 +48,8 @@ public:
                                          "this port has no catalog: run a program that uses "
                                          "serve_groups or catalog_routes"}));
         else if (call.route.is == ready)
-            call.respond(readiness_response(
-                why_not_serving(showing_stop(host_.status(), call.is_stopping))));
+            call.respond(readiness_response(why_probe_fails(
+                showing_stop(host_.status(), call.is_stopping), call.route.for_clients)));
         else show(call);
         return true;
     }

@@ -36,8 +36,9 @@ public:
         if (call.route.is == cluster_request) return change(node, call);
         if (call.route.is == snapshot) return take_snapshot(node, call);
         auto const now = showing_stop(node.status(), call.is_stopping);
-        call.respond(call.route.is == ready ? readiness_response(why_not_serving(now))
-                                            : status_response(now, bool{call.route.group}));
+        call.respond(call.route.is == ready
+                         ? readiness_response(why_probe_fails(now, call.route.for_clients))
+                         : status_response(now, bool{call.route.group}));
     }
 
     /// Asks the node, and calls `done` on the strand, with the addresses that this client can use.

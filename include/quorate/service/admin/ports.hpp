@@ -57,13 +57,13 @@ failure open_and_announce(owner_handle const& owner, Options const& options, boo
 
 /// Called on a strand of the port's executor, until the port is closed.
 struct monitor_answers {
-    std::function<std::string()> metrics;    ///< in the text format of Prometheus
-    std::function<std::string()> why_unfit;  ///< why clients should not come here; empty if ready
+    std::function<std::string()> metrics;                    ///< in the text format of Prometheus
+    std::function<std::string(bool for_clients)> why_unfit;  ///< see `why_probe_fails`
 };
 
 inline constexpr std::size_t monitor_connections_max = 16;
 
-/// Opens a port with only /metrics and /ready, at the "host:port" that `option` gave. A connection
+/// Opens a port with only /metrics and probes, at the "host:port" that `option` gave. A connection
 /// gets one answer, to a request of at most 4 KiB that is complete within five seconds. Errors:
 /// address_invalid, address_in_use. Defined in metrics_port.hpp.
 template <class = void>

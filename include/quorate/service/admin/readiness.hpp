@@ -7,6 +7,9 @@
 #include <quorate/node/status.hpp>
 #include <string>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::service {
 
 inline constexpr char const* removal_text =
@@ -76,6 +79,14 @@ inline std::string why_not_serving(host_status const& status) {
     return "this host is a working witness, which serves no clients: use a server";
 }
 
+/// The answer to /ready, which is `for_clients`, or to /healthy. Empty if the probe passes.
+template <class Status>
+std::string why_probe_fails(Status const& status, bool for_clients) {
+    return for_clients ? why_not_serving(status) : why_not_ready(status);
+}
+
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

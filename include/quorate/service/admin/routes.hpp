@@ -51,6 +51,7 @@ struct admin_route {
     /// The same on a host. None on a single node, which has the same routes without the prefix.
     group_id hosted_group{};
     std::optional<std::size_t> body_bytes_max{};  ///< in place of the port's limit
+    bool for_clients = true;                      ///< of a probe: see `why_probe_fails`
 };
 
 inline admin_route node_route_of(std::string const& path) {
@@ -88,7 +89,8 @@ inline admin_route group_route_of(group_path const& path, bool is_host) {
 
 inline admin_route route_of(http_head const& head, bool is_host) {
     using enum admin_route::kind;
-    if (is_readiness_probe(head) || head.path == "/ready") return {ready, right::none};
+    if (is_readiness_probe(head) || is_probe_path(head))
+        return {.is = ready, .needs = right::none, .for_clients = !is_health_path(head)};
     if (head.path == "/v1/admin/openapi.json") return {openapi};
     if (auto const path = split_group_path(head.path)) {
         auto route = group_route_of(*path, is_host);
@@ -106,7 +108,8 @@ inline admin_route route_of(http_head const& head, bool is_host) {
 
 /// `others` lists the routes that the port has in addition, each followed by ", ".
 inline http_response no_such_route(http_head const& head, std::string_view others, bool is_host) {
-    auto known = std::string{others} + "/, /ready, /metrics, /v1/admin/openapi.json, /v1/status, ";
+    auto known =
+        std::string{others} + "/, /ready, /healthy, /metrics, /v1/admin/openapi.json, /v1/status, ";
     known += !is_host
                  ? "/v1/members, /v1/leader, /v1/snapshots, /v1/backups, /v1/autopilot, "
                    "/v1/autopilot/pause, /v1/autopilot/resume, and below /v1/members/: zone spare"

@@ -112,7 +112,9 @@ public:
         observers::put_catalog(of_catalog, host_.catalog.status());
         return to_prometheus(process_.records.numbers, host_.engine->status()) + of_catalog.take();
     }
-    std::string why_unfit() const { return why_not_serving(host_.engine->summary()); }
+    std::string why_unfit(bool for_clients) const {
+        return why_probe_fails(host_.engine->summary(), for_clients);
+    }
 
 private:
     auto operation(callback<error_code> done) {

@@ -66,17 +66,19 @@ public:
         auto const metrics = [&process, status, more = std::move(more)] {
             return to_prometheus(process.records.numbers, status()) + (more ? more() : "");
         };
-        return open_for_monitors(process, executor,
-                                 {metrics, [status] { return why_not_serving(status()); }});
+        return open_for_monitors(process, executor, {metrics, [status](bool for_clients) {
+                                                         return why_probe_fails(status(),
+                                                                                for_clients);
+                                                     }});
     }
     /// The same with any answers. `why_unfit` is called only while the process serves.
     failure open_for_monitors(server_process& process, boost::asio::any_io_executor const& executor,
                               monitor_answers answers) {
         auto const& address = process.options().metrics;
         if (address.empty()) return {};
-        answers.why_unfit = [&process, why = std::move(answers.why_unfit)] {
+        answers.why_unfit = [&process, why = std::move(answers.why_unfit)](bool for_clients) {
             auto const& stopped = process.why_stopped();
-            return stopped.empty() ? why() : stopped;
+            return stopped.empty() ? why(for_clients) : stopped;
         };
         auto bad = open_metrics_port(executor, "--metrics", address, std::move(answers), monitors_);
         if (!bad) process.log().info("metrics at http://" + monitors_.address + "/metrics");

@@ -67,7 +67,9 @@ public:
     std::string metrics() const {
         return to_prometheus(process_.records.numbers, node_.engine->status());
     }
-    std::string why_unfit() const { return why_not_serving(node_.engine->status()); }
+    std::string why_unfit(bool for_clients) const {
+        return why_probe_fails(node_.engine->status(), for_clients);
+    }
 
 private:
     server_process& process_;

@@ -98,9 +98,9 @@ private:
             return out.take() + (own ? own() : "");
         };
         auto const metrics = [this] { return served_.metrics() + port_.metrics(); };
-        if (auto bad =
-                monitors_.open_for_monitors(process_, network_.get_executor(),
-                                            {metrics, [this] { return served_.why_unfit(); }}))
+        if (auto bad = monitors_.open_for_monitors(
+                process_, network_.get_executor(),
+                {metrics, [this](bool for_clients) { return served_.why_unfit(for_clients); }}))
             return bad;
         bool const has_files = options.tls || !options.access.empty();
         std::string const scheme = options.tls ? "https://" : "http://";

@@ -211,13 +211,15 @@ BOOST_AUTO_TEST_CASE(a_single_node_has_the_routes_of_a_group_but_not_those_of_a_
 }
 
 // (rule: old-ports-gain-nothing)
-BOOST_AUTO_TEST_CASE(a_metrics_port_has_two_routes) {
-    monitor_answers const answers{[] { return "numbers"; }, [] { return ""; }};
+BOOST_AUTO_TEST_CASE(a_metrics_port_has_only_metrics_and_probes) {
+    monitor_answers const answers{[] { return "numbers"; },
+                                  [](bool for_clients) { return for_clients ? "a witness" : ""; }};
     auto const status = [&](char const* method, char const* path) {
         return monitor_response({method, path}, answers).status;
     };
     BOOST_TEST(status("GET", "/metrics") == 200U);
-    BOOST_TEST(status("GET", "/ready") == 200U);
+    BOOST_TEST(status("GET", "/ready") == 503U);
+    BOOST_TEST(status("GET", "/healthy") == 200U);
     for (auto const* path : {"/", "/v1/status", "/v1/members", "/v1/backups/x"})
         BOOST_TEST(status("GET", path) == 404U, path);
     for (auto const* path : post_paths) BOOST_TEST(status("POST", path) == 405U, path);
