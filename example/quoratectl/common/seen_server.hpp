@@ -103,8 +103,10 @@ inline seen_server const* informant_of(std::vector<seen_server> const& seen) {
 inline std::string waiting_text(std::vector<seen_server> const& seen) {
     seen_server const* server = nullptr;   // the data voter with the newest log
     seen_server const* witness = nullptr;  // likewise
+    seen_server const* copy = nullptr;     // any member with data, also a spare or learner
     for (auto const& s : seen) {
         auto const* const self = s.runs() && s.members ? s.members->find(s.id) : nullptr;
+        if (self && !s.is_witness() && (!copy || copy->members->last < s.members->last)) copy = &s;
         // A witness may not know yet that it votes.
         if (!self || !(self->votes || s.is_witness())) continue;
         auto& best = s.is_witness() ? witness : server;
@@ -112,10 +114,13 @@ inline std::string waiting_text(std::vector<seen_server> const& seen) {
     }
     bool const is_ahead = witness && (!server || server->members->last < witness->members->last);
     if (!is_ahead && !server) return "";
+    auto const is_running = [&](service::member_view const& m) {
+        return std::ranges::any_of(
+            seen, [&](seen_server const& s) { return s.store == m.store && s.runs(); });
+    };
     std::vector<std::string> absent, unasked;
     for (auto const& m : (is_ahead ? witness : server)->members->members) {
-        auto const is_there = [&](seen_server const& s) { return s.store == m.store && s.runs(); };
-        if (m.votes && std::ranges::none_of(seen, is_there))
+        if (m.votes && !is_running(m))
             (m.witness ? unasked : absent).push_back(std::to_string(m.id.value));
     }
     if (absent.empty() || (!is_ahead && unasked.empty())) return "";
@@ -124,14 +129,23 @@ inline std::string waiting_text(std::vector<seen_server> const& seen) {
         return "The log of witness " + unasked.front() + " is unknown. If it runs and has seen " +
                "newer entries than " + node_name(server->id) + ", the cluster waits for " +
                awaited + ".";
-    auto const start = "Waiting for " + awaited + ": witness " + std::to_string(witness->id.value);
-    if (!server) return start + " has no data, and never leads.";
-    return start + " has seen newer entries than " + node_name(server->id) + ".\nStart " + awaited +
-           " if at all possible. Recovering the lost quorum from " + node_name(server->id) +
-           " may lose acknowledged writes: its log ends at index " +
-           std::to_string(server->members->last.index.value) + ", and the witness's at " +
-           std::to_string(witness->members->last.index.value) +
-           ". A witness has no data to recover.";
+    auto text = "Waiting for " + awaited + ": witness " + std::to_string(witness->id.value) +
+                (server ? " has seen newer entries than " + node_name(server->id) + "."
+                        : " has no data, and never leads.");
+    if (!copy) return text;
+    text += "\nStart " + awaited + " if at all possible. Recovering the lost quorum from " +
+            node_name(copy->id) +
+            (copy->members->last < witness->members->last
+                 ? " may lose acknowledged writes"
+                 : " keeps all writes that the witness has seen") +
+            ": its log ends at index " + std::to_string(copy->members->last.index.value) +
+            ", and the witness's at " + std::to_string(witness->members->last.index.value) +
+            ". A witness has no data to recover.";
+    for (auto const& m : copy->members->members)
+        if (!m.votes && !m.witness && !is_running(m))
+            text += " First start " + node_name(m.id) +
+                    " too: it has no vote, but may have more writes.";
+    return text;
 }
 
 }  // namespace quoratectl
