@@ -50,6 +50,12 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: a voter is dead, and the autopilot cannot replace it; run quoratectl autopilot"
+      - alert: QuorateMarginUnused
+        expr: max by (job) (max_over_time(quorate_autopilot_could_survive_more[5m])) == 1
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: the cluster survives less than its servers allow; run quoratectl autopilot"
       # Only the leader reports these states. The range keeps an election from restarting the hour.
       - alert: QuorateAutopilotInactive
         expr: >

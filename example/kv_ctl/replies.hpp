@@ -143,16 +143,19 @@ inline service::payloads::autopilot_server read_server(std::string_view line) {
 
 inline service::payloads::autopilot read_autopilot(std::string_view text) {
     auto const field = [&](char const* name) { return kv_client::info_field(text, name); };
-    service::payloads::autopilot a{
-        .leader = number_in(field("leader")).value_or(0),
-        .paused = field("paused") == "yes",
-        .state = field("state"),
-        .text = field("text"),
-        .needs_operator = field("needs_operator") == "yes",
-        .next_in_ms = number_in(field("next_in_ms")),
-        .failures_survived = number_in(field("failures_survived")),
-        .changes_made = number_in(field("changes_made")).value_or(0),
-        .changes_failed = number_in(field("changes_failed")).value_or(0)};
+    service::payloads::autopilot a{.leader = number_in(field("leader")).value_or(0),
+                                   .paused = field("paused") == "yes",
+                                   .state = field("state"),
+                                   .text = field("text"),
+                                   .needs_operator = field("needs_operator") == "yes",
+                                   .next_in_ms = number_in(field("next_in_ms")),
+                                   .failures_survived = number_in(field("failures_survived")),
+                                   .changes_made = number_in(field("changes_made")).value_or(0),
+                                   .changes_failed = number_in(field("changes_failed")).value_or(0),
+                                   .disk_losses_survived = number_in(field("disk_losses_survived")),
+                                   .could_survive_more = field("could_survive_more") == "yes"};
+    for (auto const zone : values_of(text, "zone_with_only_copy"))
+        a.zones_with_only_copy.emplace_back(zone);
     for (auto const value : values_of(text, "next")) a.next = value;
     for (auto const value : values_of(text, "last_change")) a.last_change = value;
     for (auto const zone : values_of(text, "zone_survived")) a.zones_survived.emplace_back(zone);

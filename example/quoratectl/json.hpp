@@ -167,6 +167,10 @@ inline std::optional<service::cluster_view> read_members(json_tokens body) {
             std::chrono::milliseconds{std::min<std::uint64_t>(*m->exposed_ms, INT32_MAX)};
     if (m->newest_on)
         for (auto const id : *m->newest_on) view.newest_on.push_back({id});
+    if (m->may_fail) {
+        auto& ids = view.may_fail.emplace();
+        for (auto const id : *m->may_fail) ids.push_back({id});
+    }
     for (auto const& each : m->members) view.members.push_back(read_member(each));
     return view;
 }

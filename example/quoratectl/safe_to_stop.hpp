@@ -16,12 +16,13 @@
 /// The command `safe-to-stop ID`, for nodes and for hosts.
 namespace quoratectl {
 
-/// Hosts of an earlier release list no quorum systems, so each leader is asked for its own.
-inline void add_systems(survey& seen, credentials const& own) {
+/// Asks each leader whose quorum system has no text form, or whose host is of an earlier release,
+/// which lists no systems.
+inline void add_systems(survey& seen, credentials const& own, stop_check& check) {
     std::map<node_id, admin_client> clients;
     for (auto& [id, group] : seen.groups)
         for (auto& r : group.replicas) {
-            if (!r.leads || !r.system.empty()) continue;
+            if (!r.leads || check.can_evaluate(r.system)) continue;
             auto const& at = seen.hosts.at(r.host).at;
             auto& client = clients.try_emplace(r.host, own, at, steady::duration{}).first->second;
             client.set_group(id);
@@ -29,6 +30,7 @@ inline void add_systems(survey& seen, credentials const& own) {
             auto const view = ask_members(client).members;
             if (!view) return;
             r.system = view->system;
+            r.may_fail = view->may_fail;
         }
 }
 
@@ -67,9 +69,9 @@ inline ending safe_to_stop(options const& o, credentials const& own) {
         auto seen = is_host ? hosts.look(group_set::all()) : survey_of(nodes.look(reach::all));
         if (seen.refusal.empty()) seen.refusal = why_unknown(*id, seen, is_host);
         if (!seen.refusal.empty()) return fail(exit_code::refused, seen.refusal);
-        if (is_host) add_systems(seen, own);
         stop_check fresh{*id, is_host ? "host" : "node"};
         if (!check && !seen.hosts.empty()) check = fresh;
+        if (is_host && check) add_systems(seen, own, *check);
         auto why = why_unsafe(check ? *check : fresh, seen, *id, is_host);
         if (why.empty() && seen.has_catalog())
             why = why_catalog_needs(*id, overview_of(own, seen).value_or(catalog_overview{}), seen);

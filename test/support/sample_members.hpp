@@ -60,7 +60,8 @@ inline quorate::autopilot_status autopilot() {
             .zones_needed = {"a"},
             .last_change = "it was done",
             .changes_made = {1, 2},
-            .changes_failed = {4}};
+            .changes_failed = {4},
+            .disk_losses_survived = 1U};
 }
 
 }  // namespace sample_members

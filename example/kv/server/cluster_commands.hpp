@@ -73,6 +73,9 @@ inline std::string autopilot_text(payloads::autopilot const& a) {
     if (a.failures_survived) line("failures_survived", std::to_string(*a.failures_survived));
     for (auto const& zone : a.zones_survived) line("zone_survived", zone);
     for (auto const& zone : a.zones_needed) line("zone_needed", zone);
+    if (auto const n = a.disk_losses_survived) line("disk_losses_survived", std::to_string(*n));
+    for (auto const& zone : a.zones_with_only_copy) line("zone_with_only_copy", zone);
+    if (a.could_survive_more) line("could_survive_more", "yes");
     if (a.last_change) line("last_change", *a.last_change);
     line("changes_made", std::to_string(a.changes_made));
     line("changes_failed", std::to_string(a.changes_failed));

@@ -52,6 +52,8 @@ inline std::string autopilot_table(service::payloads::autopilot const& a) {
                                            : "any " + std::to_string(*count) + " voters");
     line("any one of these zones may fail", joined(a.zones_survived, ", "));
     line("zones that MUST NOT fail", joined(a.zones_needed, ", "));
+    if (a.disk_losses_survived == 0U) line("WARNING", "a write can be on only one disk");
+    line("zones that can hold all copies of a write", joined(a.zones_with_only_copy, ", "));
     line("last change by this server", a.last_change.value_or(""));
     return out;
 }

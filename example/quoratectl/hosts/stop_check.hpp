@@ -37,6 +37,7 @@ inline survey survey_of(sight const& found) {
     auto const* const leader = leader_of(found.servers);
     for (auto const& s : found.servers) {
         auto& host = seen.hosts[s.id] = {.id = s.id, .why_not_ready = s.why_unfit};
+        host.is_full = s.disk == "full" || s.disk == "exhausted";
         auto const* const known = leader && leader->members ? leader->members->find(s.id) : nullptr;
         if (known && (known->refuses || known->answers == quorate::reachability::no))
             host.why_not_ready = "the leader cannot replicate to it";
@@ -52,7 +53,8 @@ inline survey survey_of(sight const& found) {
                        .applied = s.applied,
                        .system = view.system,
                        .is_exposed = view.exposed_for.has_value(),
-                       .newest_on = view.newest_on};
+                       .newest_on = view.newest_on,
+                       .may_fail = view.may_fail};
         for (auto const& m : view.members) {
             r.members.push_back(m.id);
             if (!m.votes) r.learners.push_back(m.id);

@@ -11,6 +11,7 @@
 #include <optional>
 #include <quorate/analysis/availability.hpp>
 #include <quorate/analysis/write_copies.hpp>
+#include <quorate/membership/failure_margin.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/intersection.hpp>
 #include <quorate/quorums/slot_map.hpp>
@@ -312,14 +313,18 @@ inline std::vector<slot_set> nodes_of(deployment const& d) {
 
 /// The most that a system survives.
 inline tolerance tolerance_of(placement const& p) {
-    auto const survived = [&](std::vector<slot_set> const& parts) {
-        auto fatal = parts.size();
-        for_each_loss(parts, [&](std::size_t count, slot_set down) {
-            if (!p.works(p.where.all() - down)) fatal = std::min(fatal, count);
-        });
-        return fatal - 1;
+    struct {
+        placement const& of;
+        bool commits(slot_set s) const { return of.commits[s]; }
+        bool elects(slot_set s) const { return of.elects[s]; }
+    } const rule{p};
+    auto const survived = [&](std::vector<slot_set> const& zones) {
+        return membership::margin_of(rule, {p.where.all(), p.where.all(), p.witnesses()},
+                                     &membership::loss_effect::stops_writes, zones,
+                                     p.where.nodes.size(), SIZE_MAX)
+            .survived;
     };
-    return {survived(nodes_of(p.where)), survived(zones_of(p.where))};
+    return {survived({}), survived(zones_of(p.where))};
 }
 
 /// How many nodes the smallest quorum of a rule has.

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/membership/failure_margin.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/intersection.hpp>
 #include <string>
@@ -38,22 +39,24 @@ struct zone_slots {
 template <class Commits>
 write_copies copies_of(Commits const& commits, std::size_t count, slot_set witnesses,
                        std::vector<zone_slots> const& zones) {
-    write_copies c{!commits(slot_set::first(count) - witnesses)};
+    struct {
+        Commits const& commits;
+        static bool elects(slot_set) { return true; }
+    } const rule{commits};
+    auto const all = slot_set::first(count);
+    membership::voter_facts const usual{all - witnesses, all - witnesses};
+    membership::voter_facts const exposed{all, all, witnesses, slot_set{}};
+    write_copies c{!commits(all - witnesses)};
     for (auto const& [name, slots] : zones) {
-        if (commits(slots - witnesses)) c.zones.push_back(name);
-        else if (commits(slots | witnesses)) c.zones_while_exposed.push_back(name);
+        if (!c.is_always_exposed && effect_of_loss(rule, usual, slots).loses_writes)
+            c.zones.push_back(name);
+        else if (effect_of_loss(rule, exposed, slots).loses_writes)
+            c.zones_while_exposed.push_back(name);
     }
     if (!quorums::is_enumerable(count)) return c;
-    for (std::uint64_t bits = 1; bits >> count == 0; ++bits) {
-        slot_set const disks{bits};
-        if (!(disks & witnesses).empty()) continue;
-        auto const size = static_cast<std::size_t>(disks.size());
-        auto const lower = [&](std::size_t& least, slot_set acknowledged) {
-            if ((least == 0 || size < least) && commits(acknowledged)) least = size;
-        };
-        lower(c.while_protected, disks);
-        lower(c.while_exposed, disks | witnesses);
-    }
+    auto const disks = membership::count_copies(rule, all, witnesses, {}, count, SIZE_MAX);
+    c.while_protected = c.is_always_exposed ? 0 : disks.while_protected;
+    c.while_exposed = disks.while_exposed;
     return c;
 }
 

@@ -380,6 +380,12 @@ public:
     disk_level note_disk_levels(F level_of) {
         return core::note_disk_levels(s_, level_of);
     }
+    /// Until then, this node does not hand over to another member because of its priority.
+    void defer_preference(member_id who, instant until) {
+        assert(who != s_.self);
+        auto& b = backoff_of(s_, who);
+        if (b.until < until) b.until = until;
+    }
     /// Tells a leader which members have slow disks. It calls `is_slow(node_id)` for each member.
     template <class F>
     void note_slow_disks(F is_slow, instant now)
@@ -614,6 +620,7 @@ public:
         bool left_alone = false;   ///< it gets no snapshot for a while (leave_slowest)
         bool repairs = false;      ///< its disk has lost entries: no vote until it has them back
         bool refuses = false;      ///< it refuses entries again and again, without progress
+        bool lags = false;         ///< it needs a snapshot, or lacks more than can be in flight
     };
     /// What this leader knows of a member; nothing if this node does not lead or `who` is no
     /// member.
@@ -622,8 +629,14 @@ public:
         auto const at = s_.voters.position(who);
         if (!l || !at) return std::nullopt;
         auto const& p = l->peers[*at];
-        return progress{p.match, who == s_.self ? reachability::yes : p.reachable(),
-                        s_.now < p.left_until, p.repairs, p.refuses()};
+        bool const lags = who != s_.self && is_far_behind(s_, p) && p.match < l->commit_before &&
+                          !s_.voters.is_witness(*at);
+        return progress{p.match,
+                        who == s_.self ? reachability::yes : p.reachable(),
+                        s_.now < p.left_until,
+                        p.repairs,
+                        p.refuses(),
+                        lags};
     }
     /// The index up to which this node has no entries to send: at a leader, the last one that every
     /// member has acknowledged.

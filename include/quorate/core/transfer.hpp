@@ -126,15 +126,21 @@ inline duration next_pause(duration last, duration election_timeout) {
     return std::clamp(2 * last, backoff_min * unit, backoff_max * unit);
 }
 
+/// The backoff of this member; an expired one if it had none.
+template <class Rules>
+backoff& backoff_of(state<Rules>& s, member_id who) {
+    std::erase_if(s.backoffs, [&](backoff const& b) { return !s.voters.position(b.target); });
+    auto const b = std::ranges::find(s.backoffs, who, &backoff::target);
+    return b == s.backoffs.end() ? *s.backoffs.insert(b, {who, {}, {}}) : *b;
+}
+
 /// Begins the next backoff of this node. That of another node ends early when the node leads
 /// (settle_transfer).
 template <class Rules>
 void begin_backoff(state<Rules>& s, member_id who) {
-    std::erase_if(s.backoffs, [&](backoff const& b) { return !s.voters.position(b.target); });
-    auto b = std::ranges::find(s.backoffs, who, &backoff::target);
-    if (b == s.backoffs.end()) b = s.backoffs.insert(b, {who, {}, {}});
-    b->wait = next_pause(b->wait, s.options.election_timeout);
-    b->until = s.now + b->wait;
+    auto& b = backoff_of(s, who);
+    b.wait = next_pause(b.wait, s.options.election_timeout);
+    b.until = s.now + b.wait;
 }
 
 /// Whether this leader would hand over to the member if it had a higher priority.

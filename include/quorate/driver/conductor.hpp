@@ -186,6 +186,13 @@ public:
         p.op = std::move(r.op);
         p.due = pump_.now() + r.pause;
         p.stable_after = r.stable_after;
+        // Followers do this too, because they may lead before the next tick
+        // (rule: half-dead-is-dead).
+        if (!runs()) return;
+        for (auto const& m : says_.board().now().members)
+            if (m.priority != 0 && m.who.id != options_.id &&
+                std::ranges::find(r.steady, m.who.id) == r.steady.end())
+                pump_.defer_preference(m.who, p.due + r.pause);
     }
     void on(requests::abandon&) {
         calls_.abandon();
@@ -385,6 +392,7 @@ private:
         tick_operation op{};
         instant due{};  ///< when `op` completes
         duration stable_after{};
+        instant next_redial{};
         driver::admissions admissions{};
     };
 
@@ -396,10 +404,28 @@ private:
         autopilot_tick t{now};
         for (first_member const& m : pilot_->admissions.listed()) t.listed.push_back(m.id);
         t.applicants = pilot_->admissions.applicants_since(now - pilot_->stable_after);
-        for (auto const& m : says_.board().now().members)
-            if (disk_level::full <= waiters_.disk_level_of(m.who.id))
-                t.full_disks.push_back(m.who.id);
+        if (runs() && pilot_->next_redial <= now) redial_stale_connections(t.applicants);
         complete(pilot_->op, error_code{}, std::move(t));
+    }
+    /// A hung process keeps its connections, even when its name has moved to a new server.
+    [[gnu::cold]] void redial_stale_connections(std::vector<applicant> const& applicants) {
+        auto const& raft = *pump_.raft();
+        for (auto const& m : says_.board().now().members) {
+            auto const reached = network_.store_of(m.who.id);
+            if (!reached || m.who.id == raft.leader().id) continue;
+            auto const keeps_asking = [&](applicant const& a) {
+                return a.who.id == m.who.id &&
+                       a.first_asked + pilot_->stable_after / 2 <= a.last_asked;
+            };
+            // A follower learns of the new server when that becomes the member.
+            auto const seen = raft.progress_of(m.who);
+            bool const is_stale = *reached != m.who.store
+                                      ? !seen
+                                      : seen && seen->reachable == reachability::no &&
+                                            std::ranges::any_of(applicants, keeps_asking);
+            if (is_stale) network_.redial(m.who.id);
+        }
+        pilot_->next_redial = pump_.now() + pilot_->stable_after;
     }
     void end_tick(error_code const& why) {
         if (pilot_ && pilot_->op) complete_with_error(pilot_->op, why);

@@ -106,6 +106,10 @@ public:
         t->connected = false;
         if (dialled) t->answers = false;
     }
+    /// This node has ended its connections with node `id`. `settle` dials it again.
+    void hang_up(node_id id) {
+        if (auto* t = find(id)) t->connected = t->is_dialled = false;
+    }
     /// A connection with node `id` failed. Gives what is worth telling of that; empty if nothing
     /// is. A node that only restarts is back in a moment, and the same reason is told once.
     std::string news_of(node_id id, failure const& why, instant now) {

@@ -190,6 +190,12 @@ public:
         peers_.list(id, address);
         settle();
     }
+    /// Ends all connections with this node, and looks up and dials its address again.
+    void redial(node_id id) {
+        endpoint_->disconnect(id);
+        peers_.hang_up(id);
+        settle();
+    }
     /// Another configuration is the newest one now.
     template <class Quorum>
     void follow(membership::configuration<Quorum> const& c, log_id at) {

@@ -205,6 +205,9 @@ public:
         step([&](auto& raft, auto& effects) { raft.wake(now(), effects); });
     }
 
+    void defer_preference(member_id who, instant until) { raft_->defer_preference(who, until); }
+    bool is_full(node_id id) { return disk_level::full <= waiters_.disk_level_of(id); }
+
     /// See raft::note_disk_levels(). A full member that gets a smaller snapshot counts as having
     /// room, but only while no quorum needs a full member.
     disk_level note_disk_levels() {

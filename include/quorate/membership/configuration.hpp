@@ -50,6 +50,7 @@ struct electorate {
     Quorum quorum;
     std::vector<member> members;
     /// Of the ids that have a zone or are spares, in ascending order. A vacant seat keeps its zone.
+    /// See also `lender_of`.
     std::vector<placement> placements{};
     bool autopilot_paused = false;
 
@@ -59,6 +60,13 @@ struct electorate {
         for (placement const& p : placements)
             if (p.id == id) return p;
         return {id};
+    }
+    [[gnu::cold]] std::vector<lent_vote> lent_votes() const {
+        std::vector<lent_vote> all;
+        for (placement const& p : placements)
+            for (node_id const id : quorum.members())
+                if (p.id == lender_of(id) && !find(p.id)) all.push_back({id, p.zone, p.spare});
+        return all;
     }
     /// Whether it needs `levels::with_zones`.
     bool has_placements() const { return !placements.empty() || autopilot_paused; }

@@ -9,8 +9,8 @@
 #include <quorate/quorum_system.hpp>
 #include <span>
 
-/// Which losses a group survives. Reports, plans and autopilots only collect the facts. A `Rule` has
-/// `commits(slot_set)` and `elects(slot_set)`, and all sets are of its slots. Pure.
+/// Which losses a group survives. Reports, plans and autopilots only collect the facts. A `Rule`
+/// has `commits(slot_set)` and `elects(slot_set)`, and all sets are of its slots. Pure.
 namespace quorate::inline v1::membership {
 
 /// What is known about the voters of a group. An unfilled vote is in none of the sets.
@@ -31,7 +31,7 @@ struct voter_facts {
 /// a recent election, and only the leader is certain to have all that a witness has.
 template <class Rule>
 slot_set sure_holders(Rule const& rule, slot_set current, slot_set leader) {
-    return current.empty() || rule.commits(current) ? leader : current;
+    return current.empty() || rule.commits(current) ? leader : current | leader;
 }
 
 /// Whether witnesses help to commit, or will have to.
@@ -81,11 +81,12 @@ struct failure_margin {
 };
 
 /// The margin in units that fail as a whole. Each of `zones` is a unit, and so is each voter that
-/// is in none of them. The search ends after combinations of `most` units.
+/// is in none of them. The search ends after combinations of `most` units, or after `tries_max`.
 template <class Rule>
 failure_margin margin_of(Rule const& rule, voter_facts const& v,
                          harm which = &loss_effect::stops_writes,
-                         std::span<slot_set const> zones = {}, std::size_t most = 64) {
+                         std::span<slot_set const> zones = {}, std::size_t most = 64,
+                         std::size_t tries_max = failure_margin::tries_max) {
     std::array<slot_set, 64> units;
     std::size_t count = 0;
     auto rest = v.any();
@@ -103,7 +104,7 @@ failure_margin margin_of(Rule const& rule, voter_facts const& v,
     auto const survives = [&](auto const& again, slot_set lost, std::size_t from,
                               std::size_t more) -> bool {
         if (more == 0) {
-            if (margin.tries == failure_margin::tries_max) return false;
+            if (margin.tries == tries_max) return false;
             ++margin.tries;
             if (harms(lost)) margin.fatal = lost;
             return margin.fatal.empty();
@@ -133,14 +134,17 @@ struct copy_count {
 };
 
 /// What a configuration guarantees, whichever of its `voters` work. A voter that is in none of
-/// `zones` counts as a zone of its own. It counts up to `most`, which must be positive; with more
-/// than 12 zones, the result may be a lower bound.
+/// `zones` counts as a zone of its own. It counts up to `most`, which must be positive. After
+/// `tries_max`, the result is a lower bound.
 template <class Rule>
 copy_count count_copies(Rule const& rule, slot_set voters, slot_set witnesses,
-                        std::span<slot_set const> zones = {}, std::size_t most = 64) {
+                        std::span<slot_set const> zones = {}, std::size_t most = 64,
+                        std::size_t tries_max = failure_margin::tries_max) {
     auto const count = [&](std::optional<slot_set> newest) {
         voter_facts const all{voters, voters, witnesses, newest};
-        return margin_of(rule, all, &loss_effect::loses_writes, zones, most - 1).survived + 1;
+        return margin_of(rule, all, &loss_effect::loses_writes, zones, most - 1, tries_max)
+                   .survived +
+               1;
     };
     auto const usual = count(std::nullopt);
     return {usual, witnesses.empty() ? usual : count(slot_set{})};

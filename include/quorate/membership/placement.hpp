@@ -26,6 +26,17 @@ struct placement {
     friend bool operator==(placement const&, placement const&) = default;
 };
 
+/// The vote of a dead member, which the autopilot has given to a spare of another zone or role.
+struct lent_vote {
+    node_id holder;
+    std::string zone{};    ///< to which it returns
+    bool witness = false;  ///< it returns to a witness
+    friend bool operator==(lent_vote const&, lent_vote const&) = default;
+};
+
+/// A lent vote is stored as the placement of this unused ID, which older releases read and ignore.
+constexpr node_id lender_of(node_id holder) { return {~holder.value}; }
+
 inline constexpr std::size_t zone_size_max = announced_addresses::zone_size_max;
 
 /// Whether this is empty, or has at most 63 ASCII letters, digits, '.', '-' and '_'.

@@ -7,6 +7,7 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/since.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -57,6 +58,9 @@ struct wanted_membership {
     /// Pauses or resumes the autopilot; without a value it stays as it is. Needs the same level as
     /// zones.
     std::optional<bool> autopilot_paused{};
+    /// For the autopilot: the votes that it will give back. A change that leaves this empty keeps
+    /// them, unless it changes the quorum system or its voters.
+    since<2, std::vector<membership::lent_vote>> lent_votes{};
 };
 
 /// How a change of the membership ended, or why there was none.
@@ -115,6 +119,11 @@ struct member_report {
     std::string announced_zone{};
     /// It is connected and no witness, and it had no autopilot at its last handshake.
     bool lacks_autopilot = false;
+    /// Its disk is too full to take writes. Only the leader knows this of other members.
+    since<2, bool> is_full{};
+    /// It needs a snapshot, or lacks more entries than can be in flight. Only the leader
+    /// knows this.
+    since<2, bool> is_far_behind{};
 };
 
 /// The membership, as this node knows it.

@@ -10,11 +10,12 @@
 #include <quorate/analysis/write_copies.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/deciders.hpp>
+#include <quorate/membership/failure_margin.hpp>
 #include <quorate/membership/laws.hpp>
 #include <quorate/membership/plan.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/finding.hpp>
-#include <quorate/quorums/ground.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string>
@@ -29,51 +30,6 @@ struct zone {
     std::vector<node_id> nodes;
 };
 
-/// The voters of a configuration, and which sets of them decide: in both halves, if it is joint.
-/// Slots are places in `voters()`. Refers to the configuration, which must outlive it.
-template <class Quorum>
-class deciders {
-public:
-    explicit deciders(configuration<Quorum> const& c)
-        : first_{c.current},
-          second_{c.joint ? *c.target : c.current},
-          ground_{first_, second_, first_.stores(), second_.stores()} {
-        for (member_id who : ground_.nodes().nodes()) ids_.push_back(who.id);
-    }
-
-    node_list const& voters() const { return ground_.nodes(); }
-    std::vector<node_id> const& members() const { return ids_; }
-    bool commits(slot_set s) const { return decides_in_both(question::commits, s); }
-    bool elects(slot_set s) const { return decides_in_both(question::elects, s); }
-
-private:
-    bool decides_in_both(question which, slot_set s) const {
-        return quorums::decides(first_, which, ground_.in_first()(s)) &&
-               quorums::decides(second_, which, ground_.in_second()(s));
-    }
-
-    held_seats<Quorum> first_;
-    held_seats<Quorum> second_;
-    quorums::ground<held_seats<Quorum>, held_seats<Quorum>> ground_;
-    std::vector<node_id> ids_;
-};
-
-/// The rule of `deciders` in the worst case of a cluster that leans on the witnesses `leaned_on`.
-/// They vote for no server that lacks their newest entry, so an election also needs a data voter of
-/// every commit quorum (rule: witness-keeps-positions). Refers to `rule`, which must outlive it.
-template <class Quorum>
-struct leaning_rule {
-    deciders<Quorum> const& rule;
-    slot_set leaned_on;
-
-    std::vector<node_id> const& members() const { return rule.members(); }
-    bool commits(slot_set s) const { return rule.commits(s); }
-    bool elects(slot_set s) const {
-        return rule.elects(s) &&
-               (leaned_on.empty() || !rule.commits((rule.voters().all() - s) | leaned_on));
-    }
-};
-
 /// What a configuration survives. With witnesses, the figures hold while the cluster is protected.
 /// If it is always exposed, they are those of the worst case.
 struct survival {
@@ -82,6 +38,7 @@ struct survival {
     std::vector<std::string> zones_lost;      ///< if one of these is down, the cluster stops
     std::vector<std::string> zones_survived;  ///< if one of these is down, it goes on
     std::optional<analysis::write_copies> copies{};  ///< only if a voter is a witness
+    std::optional<copy_count> zones_with_copy{};     ///< only if every data voter has a zone
 };
 
 /// Analyses a configuration, and tries the loss of each zone, one at a time.
@@ -102,12 +59,40 @@ survival survival_of(configuration<Quorum> const& c, std::span<zone const> zones
     }
     auto const commits = [&](slot_set s) { return voters.commits(s); };
     if (!witnesses.empty()) out.copies = analysis::copies_of(commits, count, witnesses, places);
-    bool const leans = out.copies && out.copies->is_always_exposed;
-    leaning_rule<Quorum> const rule{voters, leans ? witnesses : slot_set{}};
-    if (quorums::is_enumerable(count)) out.what = analyze(rule);
-    for (auto const& [name, down] : places)
-        (survives(rule, down) ? out.zones_survived : out.zones_lost).push_back(name);
+    auto const all = out.voters.all();
+    voter_facts const facts{all, all, witnesses};
+    // An exposed cluster elects no leader without a server that has the newest entry.
+    struct {
+        deciders<Quorum> const& rule;
+        voter_facts const& facts;
+        bool exposed;
+        std::vector<node_id> const& members() const { return rule.members(); }
+        bool commits(slot_set up) const { return rule.commits(up); }
+        bool elects(slot_set up) const {
+            return rule.elects(up) &&
+                   !(exposed && effect_of_loss(rule, facts, facts.any() - up).loses_writes);
+        }
+    } const analyzed{voters, facts, is_exposed(voters, facts)};
+    if (quorums::is_enumerable(count)) out.what = analyze(analyzed);
+    std::vector<slot_set> units;
+    auto unplaced = all - witnesses;
+    for (auto const& [name, lost] : places) {
+        bool const stops = effect_of_loss(voters, facts, lost).stops_writes;
+        (stops ? out.zones_lost : out.zones_survived).push_back(name);
+        units.push_back(lost);
+        unplaced = unplaced - lost;
+    }
+    if (unplaced.empty()) out.zones_with_copy = count_copies(voters, all, witnesses, units);
     return out;
+}
+
+/// Such as "a write is in at least 2 zones, or in 1 while exposed".
+inline std::string zone_copies_text(copy_count const& zones) {
+    auto text = zones.while_protected == 1
+                    ? std::string{"a write can be in only one zone"}
+                    : "a write is in at least " + std::to_string(zones.while_protected) + " zones";
+    if (zones.while_exposed == zones.while_protected) return text;
+    return text + ", or in " + std::to_string(zones.while_exposed) + " while exposed";
 }
 
 /// One line for people.
@@ -165,7 +150,9 @@ std::string describe(plan<Quorum> const& p, configuration<Quorum> const& now,
         add_zones(stored, c.current.placements);
         if (c.target) add_zones(stored, c.target->placements);
         auto const survived = survival_of(c, zones.empty() ? std::span<zone const>{stored} : zones);
-        return when + ": " + to_text(c) + "\n  " + to_text(survived) + "\n";
+        auto const& copies = survived.zones_with_copy;
+        return when + ": " + to_text(c) + "\n  " + to_text(survived) + "\n" +
+               (copies ? "  " + zone_copies_text(*copies) + "\n" : "");
     };
     auto out = line("now", now);
     for (std::size_t i = 0; i < p.steps.size(); ++i)

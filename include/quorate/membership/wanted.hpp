@@ -49,6 +49,15 @@ template <class Quorum, class StoreOf>
         p = {p.id, wanted.zone.value_or(p.zone), wanted.spare.value_or(p.spare && !votes)};
         if (p.spare || !p.zone.empty()) e.placements.push_back(std::move(p));
     }
+    bool const keeps_votes = w.lent_votes->empty() && w.quorum == now.current.quorum;
+    for (lent_vote const& v : keeps_votes ? now.current.lent_votes() : *w.lent_votes) {
+        auto const id = lender_of(v.holder);
+        auto at = e.placements.begin();
+        while (at != e.placements.end() && at->id < id) ++at;
+        bool const is_free = id && !e.find(id) && (at == e.placements.end() || at->id != id);
+        if (is_free && e.placements.size() < members_max && (v.witness || !v.zone.empty()))
+            e.placements.insert(at, {id, v.zone, v.witness});
+    }
     e.autopilot_paused = w.autopilot_paused.value_or(now.current.autopilot_paused);
     return e;
 }

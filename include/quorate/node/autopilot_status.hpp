@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/since.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -29,7 +30,8 @@ enum class autopilot_action : std::uint8_t {
     replace,      ///< a spare takes a dead voter's place
     store_zones,  ///< the cluster stores the zones that members announce
     admit,        ///< a new server becomes a spare
-    spread,       ///< a spare takes a working voter's place, so that more zones may fail
+    spread,       ///< a spare takes a working voter's place, so that more zones may fail,
+                  ///< or because the vote was lent
     remove,       ///< a silent spare leaves the cluster
 };
 inline constexpr std::size_t autopilot_action_count = 6;
@@ -109,6 +111,15 @@ struct autopilot_status {
     /// Changes by `autopilot_action`.
     std::array<std::uint64_t, autopilot_action_count> changes_made{};
     std::array<std::uint64_t, autopilot_action_count> changes_failed{};
+
+    /// How many voters may lose their disks now, whichever they are, without the loss of an
+    /// acknowledged write. It is bounded like `failures_survived`.
+    since<2, std::uint32_t> disk_losses_survived{};
+    /// The loss of any one of these zones now may lose acknowledged writes.
+    since<2, std::vector<std::string>> zones_with_only_copy{};
+    /// All voters work, but with other voters the same servers would survive more, and the
+    /// autopilot will not change that. `text` has the remedy.
+    since<2, bool> could_survive_more{};
 };
 
 }  // namespace quorate::inline v1

@@ -156,6 +156,17 @@ inline void put_autopilot_servers(exposition& out, autopilot_status const& pilot
     out.gauge("quorate_autopilot_failures_survived",
               "Number of working voters that may fail now, whichever they are.",
               pilot.failures_survived);
+    out.gauge("quorate_autopilot_disk_losses_survived",
+              "Number of voters that may lose their disks now without losing acknowledged writes.",
+              *pilot.disk_losses_survived);
+    out.gauge("quorate_autopilot_zones_needed", "Number of zones whose loss would stop writes.",
+              pilot.zones_needed.size());
+    out.gauge("quorate_autopilot_zones_with_only_copy",
+              "Number of zones whose loss may lose acknowledged writes.",
+              pilot.zones_with_only_copy->size());
+    out.gauge("quorate_autopilot_could_survive_more",
+              "1 if the cluster survives less than its working servers allow.",
+              *pilot.could_survive_more);
     out.begin("gauge", "quorate_autopilot_servers",
               "Number of servers that the leader's autopilot sees, by role and health.");
     using enum server_health;

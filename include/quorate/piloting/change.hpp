@@ -20,6 +20,7 @@ struct change {
     std::vector<wanted_member> members{};  ///< all members afterwards
     std::vector<renaming> seats{};
     std::vector<node_id> relies_on{};  ///< if it fails, these servers are not tried for a while
+    std::vector<membership::lent_vote> lent_votes{};  ///< all of them afterwards, if seats move
 
     /// Precondition: the ID is a member's.
     wanted_member& member(node_id id) {

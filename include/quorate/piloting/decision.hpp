@@ -14,6 +14,7 @@
 #include <quorate/piloting/seat_search.hpp>
 #include <quorate/piloting/seating.hpp>
 #include <quorate/piloting/situation.hpp>
+#include <quorate/piloting/zone_copies.hpp>
 #include <quorate/quorums/renaming.hpp>
 #include <string>
 #include <utility>
@@ -51,7 +52,8 @@ inline std::optional<change> readmit(situation const& s, autopilot_options const
     return c;
 }
 
-inline std::string why_moved(server const& voter) {
+inline std::string why_moved(server const& voter, server const& spare) {
+    if (!voter.is_failing() && owes_vote(voter, spare)) return "because that vote was only lent";
     if (!voter.is_failing()) return "so that the cluster survives the loss of more zones";
     if (voter.health == server_health::silent)
         return "after a silence of " + time_text(voter.failed_for);
@@ -71,12 +73,18 @@ inline std::optional<change> move_seats(situation const& s, autopilot_options co
         if (&from == &to) continue;
         if (from.is_failing()) c.action = autopilot_action::replace;
         c.reason += codecs::concat({c.seats.empty() ? "" : "; ", "give the place of ",
-                                    name_of(from), " to ", name_of(to), ", ", why_moved(from)});
+                                    name_of(from), " to ", name_of(to), ", ", why_moved(from, to)});
         c.seats.push_back({from.id, to.id});
         c.member(from.id).spare = true;
         c.relies_on.push_back(to.id);
     }
     if (c.seats.empty() || !s.quorum.can_rename(c.seats)) return std::nullopt;
+    c.lent_votes = lent_votes_after(now, best);
+    auto const zones_in = [&](seating const& all) {
+        return zone_copies(s.quorum, all, all, 2).while_protected;
+    };
+    if (zones_in(best) < zones_in(now))
+        c.reason += "; until the vote returns, a write can be in only one zone";
     return c;
 }
 

@@ -44,7 +44,9 @@ public:
                     seen.is_paused,
                     seen.is_changing,
                     quiet_for_,
-                    changing_for_};
+                    changing_for_,
+                    seen.is_exposed,
+                    seen.deciding};
         for (member_report const& m : seen.members) s.servers.push_back(judge(m, seen, o, passed));
         for (driver::applicant const& a : seen.tick.applicants) {
             auto const* const member = s.member(a.who.id);
@@ -118,7 +120,7 @@ private:
             passed = {};
         }
         follow_log(t, m, seen.status, o, passed);
-        auto const health = health_of(t, m, seen.tick, o);
+        auto const health = health_of(t, m, o);
         auto const other = health == server_health::new_disk ? *m.other_store : incarnation{};
         t.since = health == t.health && other == t.other_store ? t.since + passed : duration{};
         t.health = health;
@@ -138,6 +140,12 @@ private:
         if (membership::is_valid_zone(m.announced_zone)) s.announced_zone = m.announced_zone;
         s.lacks_autopilot = m.lacks_autopilot;
         s.failed_for = t.timer.failed_for;
+        s.can_vote = m.reachable == reachability::yes && !m.repairs &&
+                     (health != server_health::cannot_store || m.is_full);
+        s.has_newest = m.reachable == reachability::yes && seen.commit <= m.match;
+        s.has_settled = o.stable_after <= t.timer.sound_for;
+        for (auto const& vote : seen.lent_votes)
+            if (vote.holder == who.id) s.lent_vote = vote;
         return s;
     }
     static void follow_log(track& t, member_report const& m, node_status const& leader,
@@ -163,11 +171,10 @@ private:
         t.stuck_for = moves || is_excused ? duration{} : t.stuck_for + passed;
     }
     static server_health health_of(track const& t, member_report const& m,
-                                   driver::autopilot_tick const& tick, autopilot_options const& o) {
+                                   autopilot_options const& o) {
         if (m.other_store && m.reachable != reachability::yes) return server_health::new_disk;
         if (m.reachable == reachability::no) return server_health::silent;
-        if (m.refuses || std::ranges::find(tick.full_disks, m.what.who.id) != tick.full_disks.end())
-            return server_health::cannot_store;
+        if (m.refuses || m.is_full) return server_health::cannot_store;
         if (m.reachable == reachability::yes && t.kept_up && !m.repairs)
             return server_health::working;
         return t.stuck_for < o.stable_after ? server_health::catching_up

@@ -56,6 +56,7 @@ node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine) 
             wanted_membership<quorum> wanted{
                 c.members,
                 c.seats.empty() ? system : quorate::renamed(system, c.seats).value_or(system), at};
+            wanted.lent_votes = c.lent_votes;
             driver::initiate_request<engine_type, requests::change<quorum>>{engine}(
                 [done = std::move(done)](error_code ec, change_report const& report) {
                     // All errors of a node are of its own category.
@@ -81,7 +82,7 @@ node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine) 
                 });
         };
         driver::initiate_request<engine_type, requests::tick, without_work>{engine}(
-            std::move(ticked), std::move(r.status), r.pause, r.stable_after);
+            std::move(ticked), std::move(r.status), r.pause, r.stable_after, std::move(r.steady));
     };
     return {tick, [engine](requests::warn line) { engine->ask(std::move(line)); },
             [engine] { engine->ask(requests::tick{}); }};

@@ -3,10 +3,14 @@
 #ifndef QUORATE_PILOTING_OBSERVATION_HPP
 #define QUORATE_PILOTING_OBSERVATION_HPP
 
+#include <memory>
+#include <optional>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/membership/deciders.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/piloting/situation.hpp>
+#include <ranges>
 #include <utility>
 #include <vector>
 
@@ -21,7 +25,24 @@ struct observation {
     log_id configuration{};
     bool is_changing = false;
     bool is_paused = false;
+    std::vector<membership::lent_vote> lent_votes{};
+    log_index commit{};  ///< at the time of `members`
+    bool is_exposed = false;
+    std::optional<any_quorum> deciding{};  ///< see `situation`
 };
+
+template <class Quorum>
+std::optional<any_quorum> deciding_voters(membership::configuration<Quorum> const& c) {
+    if (!c.joint &&
+        std::cmp_equal(c.current.held().size(), std::ranges::size(c.current.quorum.members())))
+        return std::nullopt;
+    auto const held = std::make_shared<membership::owning_deciders<Quorum> const>(c);
+    return any_quorum{
+        held->rule.members(),
+        [held](question which, slot_set s) { return quorums::decides(held->rule, which, s); },
+        nullptr, nullptr};
+}
+
 template <class Quorum>
 observation observation_of(membership_report<Quorum> r, driver::autopilot_tick tick,
                            node_status status) {
@@ -32,7 +53,11 @@ observation observation_of(membership_report<Quorum> r, driver::autopilot_tick t
             std::move(r.members),
             r.at,
             c.target || !r.committed,
-            c.current.autopilot_paused};
+            c.current.autopilot_paused,
+            c.current.lent_votes(),
+            r.commit,
+            r.exposed_for.has_value(),
+            deciding_voters(c)};
 }
 
 }  // namespace quorate::inline v1::piloting

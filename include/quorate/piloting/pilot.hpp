@@ -14,6 +14,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/node/autopilot_status.hpp>
 #include <quorate/piloting/decision.hpp>
+#include <quorate/piloting/margin_report.hpp>
 #include <quorate/piloting/monitor.hpp>
 #include <quorate/piloting/options.hpp>
 #include <quorate/piloting/reasons.hpp>
@@ -40,18 +41,23 @@ public:
 
     autopilot_options const& options() const { return options_; }
     autopilot_status const& status() const { return status_; }
+    /// The members that have worked for `stable_after` under this leader.
+    std::vector<node_id> const& steady_members() const { return steady_; }
     /// The lines to log since the last call.
     std::vector<driver::requests::warn> take_lines() { return std::exchange(lines_, {}); }
 
     /// This node does not lead.
     void stand_by() {
         term_ = {};
+        steady_.clear();
         reset_status(invalid_ ? autopilot_state::blocked : autopilot_state::standby,
                      invalid_ ? invalid_.text : "this node is not the leader");
     }
     /// This node leads. Returns the change to submit, which `on_change_ended` must follow.
     std::optional<change> observe(observation const& seen) {
+        steady_.clear();
         if (invalid_) {
+            for (auto const& m : seen.members) steady_.push_back(m.what.who.id);
             warn_once(invalid_.text);
             return std::nullopt;
         }
@@ -59,6 +65,8 @@ public:
         if (std::exchange(configuration_, seen.configuration) != seen.configuration)
             renames_.reset();
         auto s = monitor_.observe(seen, options_);
+        for (server const& each : s.servers)
+            if (each.has_settled) steady_.push_back(each.id);
         s.is_changing = s.is_changing || submitted_;
         auto decided = decide(s, options_);
         if (decided) {
@@ -116,6 +124,9 @@ private:
         describe_servers(s);
         auto const planned = plan_ahead(s, options_);
         auto const found = s.is_changing ? troubles{} : find_troubles(s, planned.has_value());
+        bool const will_act =
+            planned && !is_paused && planned->change.action != autopilot_action::remove;
+        auto const unused = s.is_changing || will_act ? "" : why_margin_is_unused(s, status_);
         if (submitted_) {
             set(autopilot_state::changing, "in progress: " + submitted_->reason);
             status_.next = submitted_->action;
@@ -129,6 +140,8 @@ private:
             describe_plan(planned, found);
             if (status_.state == autopilot_state::idle) describe_voters(s);
         }
+        status_.could_survive_more = !unused.empty();
+        if (!unused.empty()) status_.text += "; " + unused;
         status_.needs_operator = needs_operator(s, is_paused, found, needed_operator);
         if (!found.obstacle.empty() && (status_.needs_operator || !s.has_level))
             warn_once(found.obstacle);
@@ -150,16 +163,11 @@ private:
     /// A restore or an operator may leave voters that the autopilot would never have chosen.
     void describe_voters(situation const& s) {
         auto const seats = seating_of(s);
-        auto const is_spare = [](server const& each) { return each.role == server_role::spare; };
         if (unlisted_decide(s.quorum, seats))
             set(autopilot_state::blocked,
                 "servers outside the --found list are a quorum, so the listed ones could bootstrap "
                 "a second cluster; add the voters to the list, or give listed servers votes with "
                 "`quoratectl system`");
-        else if (status_.failures_survived == 0 && std::ranges::any_of(s.servers, is_spare))
-            status_.text +=
-                ", but the cluster survives no failure, and the autopilot adds no voters; give "
-                "spares votes with `quoratectl promote` or `system`";
         for (server const& each : s.servers)
             if (each.lacks_autopilot && !each.is_failing() && each.role <= server_role::spare)
                 status_.text +=
@@ -169,16 +177,11 @@ private:
     void describe_servers(situation const& s) {
         for (server const& each : s.servers) {
             auto& note = status_.servers.emplace_back(each).note;
+            note = lent_vote_text(s, each);
             if (each.role == server_role::applicant) note = why_not_admitted(s, options_, each);
             if (each.health == server_health::new_disk) note = why_not_readmitted(s, each);
         }
-        auto const seats = seating_of(s);
-        if (seats.empty()) return;
-        margin m{s.quorum, seats};
-        status_.failures_survived = static_cast<std::uint32_t>(std::max(m.failures_survived(), 0));
-        for (auto const& zone : zones_of(s))
-            (m.survives(seats_in(seats, zone)) ? status_.zones_survived : status_.zones_needed)
-                .push_back(zone);
+        report_margin(s, status_);
     }
     /// Also writes the notes of the voters that it cannot help.
     troubles find_troubles(situation const& s, bool has_plan) {
@@ -235,6 +238,7 @@ private:
     autopilot_status status_;
     term term_;  ///< of the leadership that `monitor_` observes
     monitor monitor_;
+    std::vector<node_id> steady_;
     std::optional<change> submitted_;
     log_id configuration_;
     std::optional<bool> renames_;  ///< whether its quorum system can be renamed

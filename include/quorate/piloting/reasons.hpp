@@ -12,6 +12,7 @@
 #include <quorate/piloting/seating.hpp>
 #include <quorate/piloting/situation.hpp>
 #include <quorate/piloting/time_text.hpp>
+#include <quorate/piloting/zone_copies.hpp>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -93,12 +94,22 @@ inline prospect find_successor(situation const& s, server const& voter, seating&
                                std::vector<server const*>& candidates) {
     char const* why = "there is no working spare; start this server again, or a new one";
     bool const may_be_unlisted = unlisted_decide(s.quorum, seats);
+    auto const weakens = [&, now = seats] {
+        auto const most = failures_counted(now.size());
+        return !s.quorum.is_majority() &&
+               zone_copies(s.quorum, now, seats, most)
+                   .is_weaker_than(zone_copies(s.quorum, now, now, most));
+    };
     auto& seat = *std::ranges::find(seats, &voter);
     for (server const* const c : candidates) {
         renaming const move{voter.id, c->id};
         seat = c;
         if (!can_replace(*c, voter)) {
             why = "a witness cannot take the place of a server; start a new server";
+        } else if (c->zone != voter.zone && weakens()) {
+            why =
+                "with a spare in its place, a write would be in fewer zones; start this server "
+                "again, or a new one in its zone";
         } else if (c->has_failed_change) {
             why = "the last change that used a spare failed; the leader's log has the reason";
         } else if (!may_be_unlisted && unlisted_decide(s.quorum, seats)) {

@@ -10,9 +10,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <quorate/membership/failure_margin.hpp>
 #include <quorate/piloting/options.hpp>
 #include <quorate/piloting/seating.hpp>
 #include <quorate/piloting/situation.hpp>
+#include <quorate/piloting/zone_copies.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -34,7 +37,7 @@ inline bool is_ready_spare(server const& s, autopilot_options const& o) {
 
 /// (rule: autopilot-keeps-roles)
 inline bool can_replace(server const& spare, server const& dead) {
-    return dead.witness || !spare.witness;
+    return dead.witness || !spare.witness || owes_vote(dead, spare);
 }
 
 /// Finds the best way to give seats to spares. It may move several seats at once, because a zone
@@ -71,17 +74,29 @@ public:
         }
         for (server const& each : s.servers)
             if (is_ready_spare(each, o)) add_spare(each, index_of(each));
+        for (seat const& each : movable_)
+            returnable_ +=
+                std::ranges::any_of(groups_,
+                                    [&](spare_group const& g) {
+                                        return owes_vote(*now[each.slot], *g.spares.front());
+                                    })
+                    ? 1
+                    : 0;
     }
 
     /// The best seating that it finds; the present one if no other is better.
     seating run() {
         auto const most = std::min(spare_count_, movable_.size());
         if (most == 0) return best_;
-        margin before{quorum_, now_};
+        auto const before = working_voters_of(now_);
         zones_now_ = zones_survived_by(before);
         best_score_[zones_survived] = std::popcount(zones_now_);
         if (is_perfect()) return best_;
         best_score_[failures_survived] = failures_survived_by(before);
+        // Without zones, no move lowers the number of copies.
+        if (no_zone_ != 0)
+            copies_now_ = zone_copies(quorum_, now_, now_, failures_counted(now_.size()));
+        work_ = 0;
         // Half of the work is shared out, so that seatings with many moves are tried too.
         for (std::size_t moves = 1; moves <= most && !is_perfect(); ++moves) {
             work_limit_ = work_max / 2 + work_max / 2 * moves / most;
@@ -96,6 +111,8 @@ private:
     enum criterion : std::uint8_t {
         failures_survived,
         dead_replaced,
+        copies_kept,
+        votes_returned,
         zones_survived,
         working_voters_kept,
         same_role,
@@ -130,7 +147,8 @@ private:
         groups_.push_back({{&spare}, zone});
     }
     bool is_perfect() const {
-        return best_score_[dead_replaced] == dead_ &&
+        return best_score_[dead_replaced] == dead_ && best_score_[copies_kept] == 0 &&
+               best_score_[votes_returned] == returnable_ &&
                best_score_[zones_survived] == static_cast<int>(no_zone_);
     }
 
@@ -151,6 +169,7 @@ private:
         server const& spare = *g.spares.front();
         server const& voter = *now_[s.slot];
         if (s.is_dead) return can_replace(spare, voter);
+        if (owes_vote(voter, spare)) return true;
         // (rule: autopilot-keeps-roles)
         return spare.witness == voter.witness && g.zone != no_zone_ &&
                (g.zone != s.zone || !are_alike(spare, voter));
@@ -165,36 +184,58 @@ private:
         work_ += now_.size() + cost_of(1);
         // (rule: one-command-one-cluster)
         if (!unlisted_decide_ && unlisted_decide(quorum_, tried_)) return;
-        margin after{quorum_, tried_};
+        auto const after = working_voters_of(tried_);
         auto const zones = zones_survived_by(after);
         auto s = score_of_moves();
         s[failures_survived] = failures_survived_by(after);
         s[zones_survived] = std::popcount(zones);
-        work_ += cost_of(after.checks());
         // Pairs of zones are not compared: seats in zones a, a, b survive the loss of b and c
         // together, and could then never be spread over all three (rule: autopilot-never-worsens).
         bool const loses_zone = (zones_now_ & ~zones) != 0;
-        if (loses_zone || s <= best_score_) return;
+        bool const only_returns =
+            s[dead_replaced] == 0 && s[votes_returned] == -s[working_voters_kept];
+        if ((loses_zone && !only_returns) || s <= best_score_) return;
+        if (no_zone_ != 0 && !score_copies(s)) return;
         best_ = tried_;
         best_score_ = s;
     }
-    std::size_t cost_of(int checks) const {
-        return static_cast<std::size_t>(checks) * (quorum_.answers ? 2U : 32U);
+    /// Sets `copies_kept`, and returns whether the seating is allowed and still the best one.
+    bool score_copies(score& s) {
+        auto const most = std::min(copies_now_.while_protected + 1, failures_counted(now_.size()));
+        auto const copies = zone_copies(quorum_, now_, tried_, most);
+        work_ += cost_of(now_.size());
+        // A vote that returns may cost a zone only if writes then reach more zones again.
+        if (s[zones_survived] < std::popcount(zones_now_) && !copies_now_.is_weaker_than(copies))
+            return false;
+        if (!copies.is_weaker_than(copies_now_)) return true;
+        // (rule: autopilot-keeps-copies)
+        if (!is_majority_) is_majority_ = quorum_.is_majority();
+        s[copies_kept] = copies.while_protected == 1 && copies_now_.while_protected != 1 ? -2 : -1;
+        return *is_majority_ && s[working_voters_kept] == 0 && best_score_ < s;
+    }
+    std::size_t cost_of(std::size_t checks) const { return checks * (quorum_.answers ? 2U : 48U); }
+    bool survives(membership::voter_facts const& voters, slot_set lost) {
+        work_ += cost_of(1);
+        return !effect_of_loss(quorum_, voters, lost).stops_writes;
     }
     /// One bit for each zone.
-    std::uint64_t zones_survived_by(margin& m) const {
+    std::uint64_t zones_survived_by(membership::voter_facts const& voters) {
         std::uint64_t zones = 0;
-        bool const has_quorum = m.survives({});
+        bool const has_quorum = survives(voters, {});
         for (std::size_t z = 0; has_quorum && z < no_zone_; ++z)
-            if ((zone_seats_[z] & m.working()).empty() || m.survives(zone_seats_[z]))
+            if ((zone_seats_[z] & voters.any()).empty() || survives(voters, zone_seats_[z]))
                 zones |= std::uint64_t{1} << z;
         return zones;
     }
-    int failures_survived_by(margin& m) {
-        auto const [known, is_new] =
-            failures_.try_emplace({m.working().bits(), m.witnesses().bits()});
-        if (is_new) known->second = m.failures_survived();
-        return known->second;
+    /// -1 without a quorum.
+    int failures_survived_by(membership::voter_facts const& voters) {
+        auto const [known, is_new] = failures_.try_emplace(
+            {voters.any().bits(), (voters.any() & voters.witnesses).bits()}, -1);
+        if (!is_new || !survives(voters, {})) return known->second;
+        auto const margin = margin_of(quorum_, voters, &membership::loss_effect::stops_writes, {},
+                                      failures_counted(now_.size()));
+        work_ += cost_of(margin.tries);
+        return known->second = static_cast<int>(margin.survived);
     }
     score score_of_moves() const {
         score s{};
@@ -204,6 +245,7 @@ private:
             if (&from == &to) continue;
             if (is_dead(from, options_)) ++s[dead_replaced];
             else --s[working_voters_kept];
+            s[votes_returned] += owes_vote(from, to) ? 1 : 0;
             s[same_role] -= from.witness != to.witness ? 1 : 0;
             s[same_zone] -= from.zone != to.zone ? 1 : 0;
             s[listed] -= to.is_listed ? 0 : 1;
@@ -221,6 +263,9 @@ private:
     score best_score_{};
     std::vector<seat> movable_;  ///< those of dead voters first
     int dead_ = 0;
+    int returnable_ = 0;  ///< lent votes for which a spare is ready
+    membership::copy_count copies_now_;
+    std::optional<bool> is_majority_;  ///< asked only when needed
     std::vector<spare_group> groups_;
     std::size_t spare_count_ = 0;
     std::size_t no_zone_ = 0;           ///< the number of zones, and the index for "unknown"

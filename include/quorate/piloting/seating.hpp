@@ -48,55 +48,26 @@ inline slot_set seats_in(seating const& all, std::string const& zone) {
     return seats_where(all, [&](server const& s) { return s.zone == zone; });
 }
 
-/// Which further failures a seating survives. A server that is not working counts as failed.
-/// Refers to the quorum system.
-class margin {
-public:
-    margin(any_quorum const& quorum, seating const& all)
-        : quorum_{quorum},
-          working_{
-              seats_where(all, [](server const& s) { return s.health == server_health::working; })},
-          witnesses_{working_ & seats_where(all, [](server const& s) { return s.witness; })},
-          leans_{!witnesses_.empty() && !quorum.commits(working_ - witnesses_)} {}
+/// The facts for comparing seatings. A server that is not working counts as failed.
+inline membership::voter_facts working_voters_of(seating const& all) {
+    auto const working =
+        seats_where(all, [](server const& s) { return s.health == server_health::working; });
+    return {working, working, seats_where(all, [](server const& s) { return s.witness; })};
+}
 
-    slot_set working() const { return working_; }
-    slot_set witnesses() const { return witnesses_; }
-    /// How many failures it has examined, as a measure of its work.
-    int checks() const { return checks_; }
+/// Up to how many failures the autopilot counts, because it runs on the node's executor.
+inline std::size_t failures_counted(std::size_t seats) {
+    return seats <= any_quorum::few_seats ? seats : 2;
+}
 
-    /// If the cluster needs its witnesses to commit, the failed servers must not be the only ones
-    /// with a write (rule: witness-keeps-positions).
-    bool survives(slot_set failed) {
-        ++checks_;
-        auto const up = working_ - failed;
-        return quorum_.commits(up) && quorum_.elects(up) &&
-               !(leans_ && quorum_.commits((working_ & failed) | witnesses_));
-    }
-    /// How many servers may fail, whichever they are; -1 if it has no quorum even now.
-    int failures_survived() {
-        int const most = quorum_.seats.size() <= any_quorum::few_seats ? working_.size() : 2;
-        int count = -1;
-        while (count < most && survives_any(count + 1, {}, 0)) ++count;
-        return count;
-    }
-
-private:
-    bool survives_any(int count, slot_set failed, std::size_t from) {
-        if (count == 0) return survives(failed);
-        for (auto slot = from; slot < quorum_.seats.size(); ++slot) {
-            auto more = failed;
-            more.insert(slot);
-            if (working_.contains(slot) && !survives_any(count - 1, more, slot + 1)) return false;
-        }
-        return true;
-    }
-
-    any_quorum const& quorum_;
-    slot_set working_;
-    slot_set witnesses_;  ///< that work
-    bool leans_;
-    int checks_ = 0;
-};
+/// Whether `voter` holds a lent vote that belongs to the zone and role of `other`.
+inline bool owes_vote(server const& voter, server const& other) {
+    auto const& vote = voter.lent_vote;
+    auto const fits = [&](server const& s) {
+        return s.witness == vote->witness && s.zone == vote->zone;
+    };
+    return vote && fits(other) && !fits(voter);
+}
 
 /// Whether the servers outside the list of the automatic start can commit or elect alone.
 inline bool unlisted_decide(any_quorum const& quorum, seating const& all) {

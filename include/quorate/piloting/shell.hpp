@@ -40,7 +40,7 @@ private:
     void await_tick() {
         write_log();
         auto const& o = pilot_.options();
-        driver::requests::tick request{{}, tick_of(o), o.stable_after};
+        driver::requests::tick request{{}, tick_of(o), o.stable_after, pilot_.steady_members()};
         request.status.get_or_make(pilot_.status());
         link_.tick(std::move(request),
                    [self = shared_from_this()](auto const& seen, submitter const& submit) {

@@ -8,8 +8,11 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
+#include <quorate/membership/placement.hpp>
 #include <quorate/node/autopilot_status.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/from_tree.hpp>
 #include <quorate/quorums/renaming.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
@@ -40,6 +43,10 @@ struct server : autopilot_server {
     duration failed_for{};
     duration retry_in{};             ///< until a change may use it again, after one that failed
     bool has_failed_change = false;  ///< the last change that relied on it failed, not long ago
+    bool can_vote = false;           ///< it answers, and its log is intact
+    bool has_newest = false;         ///< it answers, and has the newest committed entry
+    bool has_settled = false;        ///< it has not failed for `stable_after`
+    std::optional<membership::lent_vote> lent_vote{};  ///< if it holds one
 };
 
 /// A quorum system of any type. Slots are indexes of `seats`. Copies share their remembered
@@ -51,6 +58,7 @@ struct any_quorum {
     std::vector<node_id> seats;
     std::function<bool(question, slot_set)> decides;
     std::function<bool(std::span<renaming const>)> can_rename;
+    std::function<bool()> is_majority;
     /// With few seats, two bytes for each set: 0 if not asked yet, 1 for no, 2 for yes.
     std::shared_ptr<std::vector<std::uint8_t>> answers =
         seats.size() <= few_seats
@@ -71,7 +79,8 @@ any_quorum view_of(Quorum const& q) {
     auto const& members = q.members();
     return {{std::ranges::begin(members), std::ranges::end(members)},
             [q](question which, slot_set s) { return quorums::decides(q, which, s); },
-            [q](std::span<renaming const> all) { return quorate::renamed(q, all).has_value(); }};
+            [q](std::span<renaming const> all) { return quorate::renamed(q, all).has_value(); },
+            [q] { return quorums::is_majority(q); }};
 }
 
 /// All that a leader's autopilot knows.
@@ -83,6 +92,9 @@ struct situation {
     bool is_changing = false;  ///< anyone's membership change is in progress
     duration quiet_for{};      ///< since the last change or attempt, or the election
     duration changing_for{};   ///< since the change in progress began
+    bool is_exposed = false;
+    /// The filled votes of both halves, if `quorum` does not decide alone or has unfilled ones.
+    std::optional<any_quorum> deciding{};
 
     /// Null if the ID is no member's.
     server const* member(node_id id) const {

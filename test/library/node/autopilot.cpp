@@ -484,7 +484,10 @@ BOOST_FIXTURE_TEST_CASE(a_survivor_keeps_the_level_and_admits_the_others_as_spar
     BOOST_REQUIRE(becomes("majority of {2}, spares {1}"));
     BOOST_TEST(member(2).zone == "b");
     BOOST_TEST(read(2).value == 5);
-    BOOST_TEST(until([&] { return contains(plan().text, "the autopilot adds no voters"); }));
+    wipe(3);
+    launch(3);
+    BOOST_TEST(until([&] { return *plan().could_survive_more; }));
+    BOOST_TEST(contains(plan().text, "the autopilot adds no voters"));
 }
 
 // (rule: one-command-one-cluster)
@@ -590,6 +593,37 @@ BOOST_FIXTURE_TEST_CASE(an_autopilot_ends_with_its_node_and_may_outlive_it, serv
     BOOST_TEST(context.stopped());
     BOOST_TEST(contains(pilots[1]->status().last_change, "interrupted"));
     for (auto& pilot : pilots) pilot.reset();
+}
+
+// (rule: half-dead-is-dead)
+BOOST_FIXTURE_TEST_CASE(a_preferred_voter_that_keeps_crashing_never_leads_and_is_replaced,
+                        servers) {
+    settings = {.stable_after = 2s, .dead_after = 4s};
+    list_spare();
+    listed[0].priority = 1;
+    launch_listed();
+    lead_at(1);
+    for (int crashes = 0; member(1).votes; ++crashes) {
+        BOOST_REQUIRE(crashes < 10);
+        kill(1);
+        BOOST_REQUIRE(
+            until([&] { return !plan().servers.empty() && plan().servers[0].is_failing(); }));
+        launch(1);
+        BOOST_REQUIRE(until([&] {
+            auto const all = plan().servers;
+            return all.empty() || (!all[0].is_failing() && 600ms <= all[0].since);
+        }));
+        BOOST_REQUIRE(leader() > 1U);
+    }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_preferred_voter_leads_again_once_it_is_steady, servers) {
+    listed[0].priority = 1;
+    launch_listed();
+    kill(1);
+    BOOST_REQUIRE(until([&] { return leader() > 1; }));
+    launch(1);
+    BOOST_TEST(until([&] { return leader() == 1; }));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

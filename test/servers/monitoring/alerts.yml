@@ -377,7 +377,14 @@ tests:
         values: '1x39 0x30'
       - series: 'quorate_autopilot_state{job="quorate-5", instance="b", state="paused"}'
         values: '0x40 1x29'
+      - {series: 'quorate_autopilot_could_survive_more{job="quorate-6"}', values: '1x9 0 1x20'}
+      - {series: 'quorate_autopilot_could_survive_more{job="quorate-7"}', values: '1x5 0x25'}
     alert_rule_test:
+      - eval_time: 16m
+        alertname: QuorateMarginUnused
+        exp_alerts:
+          - exp_labels: {job: quorate-6, severity: ticket}
+            exp_annotations: {summary: "quorate-6: the cluster survives less than its servers allow; run quoratectl autopilot"}
       - eval_time: 20m
         alertname: QuorateServerMissing
         exp_alerts:

@@ -259,4 +259,35 @@ BOOST_FIXTURE_TEST_CASE(the_logs_tell_whom_a_cluster_without_a_leader_waits_for,
     BOOST_TEST(says("n2:1", "The log of witness 1 is unknown."));
 }
 
+BOOST_FIXTURE_TEST_CASE(the_recovery_is_advised_from_a_spare_with_a_newer_log, network) {
+    add_witness();
+    at.erase("n3:1");
+    for (auto& [address, server] : at) {
+        server.leader = {};
+        server.members->members.push_back({.id = {4}, .store = {4, 4}, .spare = true});
+    }
+    at["n1:1"].members->last = {{5}, {20}};
+    std::vector seen{at["n1:1"], at["n2:1"]};
+    BOOST_TEST(waiting_text(seen).find("First start node 4 too") != std::string::npos);
+    auto& spare = seen.emplace_back(at["n1:1"]);
+    spare.id = {4};
+    spare.store = {4, 4};
+    BOOST_TEST(waiting_text(seen).find("quorum from node 4 keeps all") != std::string::npos);
+}
+
+BOOST_FIXTURE_TEST_CASE(the_leader_evaluates_a_custom_quorum_type_for_a_stop, network) {
+    add_witness();
+    auto const why = [&](std::uint64_t id) {
+        auto const seen = survey_of(quoratectl::servers{link, {"n3:1"}, {}}.look(reach::all));
+        return quoratectl::stop_check{{id}, "node"}.why_unsafe({1}, seen.groups.at({1}), seen);
+    };
+    at["n3:1"].members->system = "wheel";
+    BOOST_TEST(why(2).starts_with("its custom quorum system"));
+    at["n3:1"].members->may_fail = std::vector<quorate::node_id>{{1}, {2}};
+    BOOST_TEST(why(2) == "");
+    BOOST_TEST(why(3) == "the other voters are too few for a quorum");
+    at.erase("n1:1");
+    BOOST_TEST(why(2) == "node 1 cannot be reached");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -113,13 +113,16 @@ BOOST_AUTO_TEST_CASE(a_plan_can_be_read) {
     BOOST_TEST(
         describe(plan_of(now, next), now, centres) ==
         "now: majority of {1, 2, 3}\n  survives any 1 failure; any one of these zones may fail: "
-        "east, west, north\nstep 1 of 3: majority of {1, 2, 3}, changing to majority of {1, 2, 4}, "
+        "east, west, north\n  a write is in at least 2 zones\nstep 1 of 3: majority of {1, 2, 3}, "
+        "changing to majority of {1, 2, 4}, "
         "learners {7}\n  survives any 1 failure; any one of these zones may fail: east, west, "
-        "north\nstep 2 of 3: majority of {1, 2, 3} and majority of {1, 2, 4}, learners {7}\n  "
+        "north\n  a write is in at least 2 zones\nstep 2 of 3: majority of {1, 2, 3} and majority "
+        "of {1, 2, 4}, learners {7}\n  "
         "survives any 1 failure; 2 network partitions stop it, such as {1, 3} | {2, 4}; any one of "
-        "these zones may fail: west, north; zones that MUST NOT fail: east\nstep 3 of 3: majority "
+        "these zones may fail: west, north; zones that MUST NOT fail: east\n  a write is in at "
+        "least 2 zones\nstep 3 of 3: majority "
         "of {1, 2, 4}, learners {7}\n  survives any 1 failure; any one of these zones may fail: "
-        "west, north; zones that MUST NOT fail: east\n");
+        "west, north; zones that MUST NOT fail: east\n  a write can be in only one zone\n");
     BOOST_TEST(
         describe(plan_of(now, make(majority::of(1, 2, 3))), now) ==
         "now: majority of {1, 2, 3}\n  survives any 1 failure\nthere is nothing to change\n");

@@ -39,7 +39,7 @@ BOOST_FIXTURE_TEST_CASE(each_member_has_a_role_and_a_health, watched) {
     BOOST_TEST((at(4).role == server_role::spare && at(5).role == server_role::learner));
     stop(2);
     wipe(3);
-    tick.full_disks = {{4}};
+    member(4).is_full = true;
     member(5).refuses = true;
     look();
     BOOST_TEST(health(1) == "working");

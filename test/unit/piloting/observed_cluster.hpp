@@ -78,7 +78,8 @@ struct observed_cluster {
         auto const system = quorate::renamed(report.configuration.current.quorum, c.seats);
         BOOST_REQUIRE(system.has_value());
         auto const plan = quorate::membership::make_plan<quorate::sequential_terms>(
-            report, quorate::wanted_membership<quorum>{c.members, *system});
+            report, quorate::wanted_membership<quorum>{
+                        .members = c.members, .quorum = *system, .lent_votes = c.lent_votes});
         auto const* const bad = std::get_if<quorate::failure>(&plan);
         BOOST_REQUIRE_MESSAGE(!bad, (bad ? bad->text : ""));
         return std::get<0>(plan).steps;

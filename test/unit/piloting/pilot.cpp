@@ -228,7 +228,8 @@ BOOST_AUTO_TEST_CASE(a_change_is_announced_logged_and_counted) {
     c.stop(3);
     c.pass(10s);
     std::string const reason =
-        "give the place of node 3 (zone c) to node 4 (zone a), after a silence of 30 s";
+        "give the place of node 3 (zone c) to node 4 (zone a), after a silence of 30 s; until the "
+        "vote returns, a write can be in only one zone";
     BOOST_TEST(c.shown().text == "in 20 s, it will " + reason);
     BOOST_TEST((c.shown().next == autopilot_action::replace && c.shown().next_in == 20s));
     BOOST_TEST((c.shown().zones_needed == std::vector<std::string>{"a", "b"}));
@@ -342,6 +343,76 @@ BOOST_AUTO_TEST_CASE(a_spare_is_refused_below_its_level) {
     auto const plan = quorate::membership::make_plan<quorate::sequential_terms>(c.report, wanted);
     auto const* const bad = std::get_if<quorate::failure>(&plan);
     BOOST_TEST((bad && bad->code == errc::level_too_low));
+}
+
+// ---- what the operator chose
+
+// (rule: autopilot-keeps-copies)
+BOOST_AUTO_TEST_CASE(a_system_for_two_regions_keeps_its_votes_in_both) {
+    piloted c{{voter(1, "east"), voter(2, "east"), voter(3, "east"), voter(4, "west"),
+               voter(5, "west"), spare(6, "east"), spare(7)},
+              "2 of (2 of (1,2,3), 1 of (4,5))"};
+    c.pass(20s);
+    BOOST_TEST((c.changes.empty() && c.shown().zones_with_only_copy->empty()));
+    BOOST_TEST(*c.shown().disk_losses_survived == 2U);
+    c.stop(5);
+    c.pass(40s);
+    BOOST_TEST((c.changes.empty() && c.shown().needs_operator));
+    BOOST_TEST(contains(c.shown().text, "a write would be in fewer zones"));
+}
+
+// (rule: autopilot-keeps-copies)
+BOOST_AUTO_TEST_CASE(a_lent_vote_returns_under_another_leader) {
+    for (server const& third : {voter(3, "b"), witness(voter(3, "c")), witness(voter(3))}) {
+        piloted c{{voter(1, "a"), voter(2, "b"), third, spare(4, "a")}};
+        auto const before = c.report.configuration.current;
+        c.stop(3);
+        c.pass(40s);
+        BOOST_TEST(c.has_voters({{1}, {2}, {4}}));
+        BOOST_TEST(c.shown().servers.back().note.starts_with("it votes until"));
+        BOOST_TEST(*c.shown().zones_with_only_copy == std::vector<std::string>{"a"});
+        c.wipe(3);
+        c.member(3).other_store = quorate::incarnation{third.store.high, 99};
+        c.pilot = quorate::piloting::pilot{{10s, 30s}};
+        c.pass(60s);
+        BOOST_TEST((c.has_voters({{1}, {2}, {3}}) && c.changes.size() == 3));
+        BOOST_TEST((c.report.configuration.current.placements == before.placements));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_vote_that_the_operator_has_moved_does_not_return) {
+    piloted c{{voter(1, "a"), voter(2, "b"), voter(3, "b"), spare(4, "a"), spare(5, "a")}};
+    c.stop(3);
+    c.pass(40s);
+    change by_hand{.members = c.report.wanted().members, .seats = {{{4}, {5}}}};
+    c.commit(c.steps_of(by_hand).back());
+    c.start(3);
+    c.pass(40s);
+    BOOST_TEST(c.has_voters({{1}, {2}, {5}}));
+}
+
+BOOST_AUTO_TEST_CASE(an_unused_margin_is_reported) {
+    auto const could = [](std::vector<server> const& servers, std::string_view system) {
+        return *piloted{servers, system}.shown().could_survive_more;
+    };
+    BOOST_TEST(could({voter(1), spare(2), spare(3)}, "1 of (1)"));
+    BOOST_TEST(!could({voter(1), spare(2)}, "1 of (1)"));
+    BOOST_TEST(could({voter(1), voter(2), spare(3)}, "2 of (1, 2)"));
+    BOOST_TEST(could(three_voters_and({voter(4), spare(5)}), "3 of (1, 2, 3, 4)"));
+    BOOST_TEST(!could(three_voters_and({spare(4), spare(5)}), three));
+    BOOST_TEST(could({voter(1, "a"), voter(2, "a"), voter(3, "b"), witness(spare(4, "c"))}, three));
+    BOOST_TEST(!could({voter(1, "a"), voter(2, "a"), voter(3, "b"), spare(4, "b")}, three));
+}
+
+// (rule: one-failure-margin)
+BOOST_AUTO_TEST_CASE(the_margin_knows_of_exposure_and_of_unfilled_votes) {
+    piloted c{{voter(1, "a"), voter(2, "b"), witness(voter(3, "c"))}};
+    BOOST_TEST((c.shown().failures_survived == 1 && *c.shown().disk_losses_survived == 1));
+    c.report.exposed_for = 1s;
+    c.pass(1s);
+    BOOST_TEST((c.shown().failures_survived == 0 && *c.shown().disk_losses_survived == 0));
+    BOOST_TEST(c.shown().zones_needed == std::vector<std::string>{"a"});
+    BOOST_TEST(piloted(three_voters_and({voter(4)}), five).shown().failures_survived == 1U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

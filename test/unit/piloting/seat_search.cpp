@@ -10,6 +10,7 @@
 #include <quorate/piloting/seat_search.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -47,9 +48,9 @@ std::string majority_text(std::uint64_t count) {
 /// The rules, written down again without regard for cost. All failing servers here are silent.
 class brute_force {
 public:
-    /// The failures survived, the dead voters replaced, the zones survived, and minus the working
-    /// voters moved.
-    using rank = std::array<int, 4>;
+    /// The failures survived, the dead voters replaced, the copies kept, the zones survived, and
+    /// minus the working voters moved.
+    using rank = std::array<int, 5>;
 
     brute_force(quorate::threshold_tree const& q, situation const& s)
         : quorum_{q}, situation_{s}, now_{seating_of(s)}, zones_{zones_of(s)} {}
@@ -62,16 +63,19 @@ public:
             if (!may_move(*now_[slot], *all[slot]) || std::ranges::count(all, all[slot]) > 1)
                 return std::nullopt;
             if (is_dead(*now_[slot])) ++r[1];
-            else --r[3];
+            else --r[4];
         }
         for (auto const& zone : zones_) {
             bool const is_survived = survives(all, quorate::piloting::seats_in(all, zone));
             if (!is_survived && survives(now_, quorate::piloting::seats_in(now_, zone)))
                 return std::nullopt;
-            r[2] += is_survived ? 1 : 0;
+            r[3] += is_survived ? 1 : 0;
         }
         if (unlisted_decide(all) && !unlisted_decide(now_)) return std::nullopt;
-        return r;
+        if (copies(now_, false) <= copies(all, false) && copies(now_, true) <= copies(all, true))
+            return r;
+        r[2] = copies(all, false) == 1 && copies(now_, false) != 1 ? -2 : -1;
+        return r[4] == 0 && is_majority() ? std::optional{r} : std::nullopt;
     }
     std::optional<rank> best(seating all, std::size_t slot = 0) const {
         if (slot == all.size()) return rank_of(all);
@@ -103,6 +107,33 @@ private:
         if (is_dead(from)) return from.witness || !to.witness;
         return from.witness == to.witness && !to.zone.empty() &&
                std::ranges::all_of(now_, [](auto* v) { return is_dead(*v) || is_steady(*v); });
+    }
+    bool is_majority() const {
+        for (std::uint64_t bits = 0; bits >> now_.size() == 0; ++bits) {
+            bool const is_most = std::cmp_less(now_.size(), 2 * slot_set{bits}.size());
+            if (quorum_.commits(slot_set{bits}) != is_most ||
+                quorum_.elects(slot_set{bits}) != is_most)
+                return false;
+        }
+        return true;
+    }
+    /// The fewest zones among the servers of a commit quorum.
+    std::size_t copies(seating const& all, bool is_exposed) const {
+        auto const servers =
+            quorate::piloting::seats_where(all, [](auto& s) { return !s.witness; });
+        auto fewest = all.size();
+        for (std::uint64_t bits = 0; bits >> all.size() == 0; ++bits) {
+            slot_set const set{bits};
+            if (!quorum_.commits(is_exposed ? set : set & servers)) continue;
+            std::set<std::string> zones;
+            for (std::size_t slot = 0; slot < all.size(); ++slot) {
+                if (!(set & servers).contains(slot)) continue;
+                if (!all[slot]->zone.empty()) zones.insert(all[slot]->zone);
+                else if (now_[slot]->zone.empty()) zones.insert(std::to_string(slot));
+            }
+            fewest = std::min(fewest, std::max<std::size_t>(zones.size(), 1));
+        }
+        return fewest;
     }
     bool has_quorum(slot_set up) const { return quorum_.commits(up) && quorum_.elects(up); }
     bool survives(seating const& all, slot_set failed) const {
@@ -216,9 +247,9 @@ BOOST_AUTO_TEST_CASE(several_seats_move_at_once_if_one_would_gain_nothing) {
             all.push_back(id <= voters ? voter(id, "a") : spare(id, id % 2 == 0 ? "b" : "c"));
         auto const s = situation_of(majority_text(voters), all);
         auto const best = best_of(s);
-        quorate::piloting::margin after{s.quorum, best};
         for (auto const* const zone : {"a", "b", "c"})
-            BOOST_TEST(after.survives(quorate::piloting::seats_in(best, zone)), voters << zone);
+            BOOST_TEST(std::cmp_less(2 * quorate::piloting::seats_in(best, zone).size(), voters),
+                       voters << zone);
     }
 }
 
@@ -256,10 +287,13 @@ BOOST_AUTO_TEST_CASE(the_search_finds_the_best_seating_that_brute_force_finds) {
         "any of ({1, 2}, {1, 3}, {1, 4}, {2, 3, 4})"};
     int replaced = 0;
     int spread = 0;
-    for (std::uint64_t seed = 0; seed < 400; ++seed) {
+    for (std::uint64_t seed = 0; seed < 800; ++seed) {
         auto const system = systems[seed % systems.size()];
         auto const q = quorate::threshold_tree::of(system);
         auto const s = situation_of(system, drawn_servers(seed, q.members().size()));
+        // No cluster accepts such a configuration (rule: data-decides-alone).
+        auto const servers = seats_where(seating_of(s), [](auto& v) { return !v.witness; });
+        if (!q.commits(servers) || !q.elects(servers)) continue;
         brute_force const rules{q, s};
         auto const found = best_of(s);
         auto const rank = rules.rank_of(found);
@@ -269,7 +303,7 @@ BOOST_AUTO_TEST_CASE(the_search_finds_the_best_seating_that_brute_force_finds) {
         BOOST_TEST((found == seating_of(s) || rules.rank_of(seating_of(s)) < rank),
                    "seed " << seed);
         replaced += rank && (*rank)[1] > 0 ? 1 : 0;
-        spread += rank && (*rank)[3] < 0 ? 1 : 0;
+        spread += rank && (*rank)[4] < 0 ? 1 : 0;
     }
     BOOST_TEST((replaced > 100 && spread > 30), replaced << " replaced, " << spread << " spread");
 }

@@ -91,7 +91,6 @@ struct autopilot_tick {
     instant now;                    ///< by the node's clock
     std::vector<node_id> listed{};  ///< the list of an automatic start; empty without one
     std::vector<applicant> applicants{};
-    std::vector<node_id> full_disks{};
 };
 using tick_operation = operation_ptr<error_code, autopilot_tick>;
 
@@ -176,6 +175,7 @@ struct tick {
     core::on_demand<autopilot_status> status;
     duration pause{};
     duration stable_after{};
+    std::vector<node_id> steady{};  ///< only these members may take the leadership by priority
     tick_operation op{};
     std::uint64_t id = 0;
 };

@@ -151,13 +151,27 @@ public:
             auto const& c = r.configuration;
             bool const is_new = c.target && !c.current.find(m.who);
             auto place = (is_new ? *c.target : c.current).placement_of(m.who.id);
-            r.members.push_back({m, r.configuration.is_voter(m.who), reachable,
-                                 seen ? seen->match : log_index{}, other, repairs, reachable, other,
-                                 network_.round_trip(m.who), seen && seen->refuses,
-                                 std::move(announced.client), std::move(announced.admin),
-                                 std::move(announced.version), level, is_witness(m.who.store),
-                                 std::move(place.zone), place.spare && !c.is_voter(m.who),
-                                 std::move(announced.zone), level && !announced.autopilot});
+            r.members.push_back({m,
+                                 r.configuration.is_voter(m.who),
+                                 reachable,
+                                 seen ? seen->match : log_index{},
+                                 other,
+                                 repairs,
+                                 reachable,
+                                 other,
+                                 network_.round_trip(m.who),
+                                 seen && seen->refuses,
+                                 std::move(announced.client),
+                                 std::move(announced.admin),
+                                 std::move(announced.version),
+                                 level,
+                                 is_witness(m.who.store),
+                                 std::move(place.zone),
+                                 place.spare && !c.is_voter(m.who),
+                                 std::move(announced.zone),
+                                 level && !announced.autopilot,
+                                 pump_.is_full(m.who.id),
+                                 seen && seen->lags});
             if (is_witness(m.who.store) || is_witness(raft.self().store)) return;
             r.level_possible = levels::common(r.level_possible, level.value_or(r.level));
         });

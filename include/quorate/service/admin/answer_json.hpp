@@ -154,6 +154,10 @@ inline payloads::member_list to_message(cluster_view const& v) {
         .autopilot = text_or_null(v.autopilot ? v.autopilot->text : "")};
     for (auto const& m : v.members)
         out.members.push_back(to_message(m, runs_old_program(m, v.members)));
+    if (v.leads) {
+        auto& may_fail = out.may_fail.emplace();
+        for (auto const id : ids_of(v.quorum, dispensable_voters(v))) may_fail.push_back(id.value);
+    }
     if (out.protection) out.exposed = v.exposed_for.has_value();
     if (!v.exposed_for) return out;
     out.exposed_ms = static_cast<std::uint64_t>(*v.exposed_for / std::chrono::milliseconds{1});

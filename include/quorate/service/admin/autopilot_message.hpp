@@ -44,6 +44,9 @@ inline payloads::autopilot autopilot_message(cluster_view const& v) {
     if (!a.servers.empty()) out.failures_survived = a.failures_survived;
     out.zones_survived = a.zones_survived;
     out.zones_needed = a.zones_needed;
+    if (!a.servers.empty()) out.disk_losses_survived = *a.disk_losses_survived;
+    out.zones_with_only_copy = *a.zones_with_only_copy;
+    out.could_survive_more = a.could_survive_more;
     if (!a.last_change.empty()) out.last_change = a.last_change;
     for (std::size_t action = 0; action < autopilot_action_count; ++action) {
         out.changes_made += a.changes_made[action];

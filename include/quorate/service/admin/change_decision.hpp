@@ -129,6 +129,10 @@ std::string plan_text(membership_report<Quorum> const& now, membership::plan<Quo
             text += warning +
                     " refuses the leader's log entries, so it cannot help to commit (see "
                     "doc/repair.md): stop no other node\n";
+        if (m.votes && m.is_full)
+            text += warning + " has a full disk, so it cannot help to commit: stop no other node\n";
+        if (m.votes && m.is_far_behind && m.reachable == reachability::yes)
+            text += warning + " is catching up, so it cannot help to commit yet\n";
         if (m.repairs)
             text += warning + " is repairing its log, so it cannot vote: stop no other node\n";
     }

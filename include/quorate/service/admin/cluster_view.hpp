@@ -61,6 +61,8 @@ struct member_view {
     log_index match{};
     std::string zone{};
     bool spare = false;
+    bool is_full = false;
+    bool is_far_behind = false;
     friend bool operator==(member_view const&, member_view const&) = default;
 };
 
@@ -109,8 +111,9 @@ struct cluster_view {
     log_id last{};                          ///< the end of the reporting node's log
     std::optional<duration> exposed_for{};  ///< see `membership_report`
     // Only a tool sets these, from the answer of a server: it has no `quorum` to compute them.
-    std::string protection{};          ///< see `protection_text`
-    std::vector<node_id> newest_on{};  ///< see `newest_holders`
+    std::string protection{};                        ///< see `protection_text`
+    std::vector<node_id> newest_on{};                ///< see `newest_holders`
+    std::optional<std::vector<node_id>> may_fail{};  ///< see `dispensable_voters`
 
     bool autopilot_paused = false;
     /// Empty unless the reporting node leads and has an autopilot.

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <memory>
 #include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/deciders.hpp>
 #include <quorate/membership/report.hpp>
-#include <quorate/membership/survival.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/quorums/lease.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
@@ -44,6 +44,8 @@ inline member_view view_of(member_report const& m, bool leads, log_index last_in
     v.match = m.match;
     v.zone = m.zone;
     v.spare = m.spare;
+    v.is_full = m.is_full;
+    v.is_far_behind = m.is_far_behind;
     if (v.witness && v.lag) {
         // A witness is not owed uncommitted entries (rule: witness-trails).
         auto const lag = std::max(status.commit, m.match) - m.match;
@@ -69,12 +71,7 @@ inline autopilot_status view_of(autopilot_status a, bool is_paused) {
 
 template <class Quorum>
 quorum_view view_of(membership::configuration<Quorum> const& c) {
-    struct rule {
-        explicit rule(membership::configuration<Quorum> const& of) : configuration{of} {}
-        membership::configuration<Quorum> configuration;
-        membership::deciders<Quorum> deciders{configuration};
-    };
-    auto const r = std::make_shared<rule const>(c);
+    auto const r = std::make_shared<membership::owning_deciders<Quorum> const>(c);
     quorum_view v;
     auto const add = [&](membership::electorate<Quorum> const& e) {
         auto const& q = e.quorum;
@@ -86,9 +83,9 @@ quorum_view view_of(membership::configuration<Quorum> const& c) {
     };
     add(c.current);
     if (c.joint) add(*c.target);
-    for (member_id who : r->deciders.voters().nodes()) v.voters.push_back(who);
-    v.commits = [r](slot_set s) { return r->deciders.commits(s); };
-    v.elects = [r](slot_set s) { return r->deciders.elects(s); };
+    for (member_id who : r->rule.voters().nodes()) v.voters.push_back(who);
+    v.commits = [r](slot_set s) { return r->rule.commits(s); };
+    v.elects = [r](slot_set s) { return r->rule.elects(s); };
     return v;
 }
 

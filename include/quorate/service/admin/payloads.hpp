@@ -133,6 +133,7 @@ struct member_list {
     text protection{};
     bool autopilot_paused = false;
     text autopilot{};  ///< its line for people; null unless that node leads and has an autopilot
+    std::optional<std::vector<std::uint64_t>> may_fail{};  ///< null unless that node leads
 };
 
 struct autopilot_server {
@@ -160,6 +161,9 @@ struct autopilot {
     std::vector<std::string> zones_survived{}, zones_needed{};
     payloads::text last_change{};
     std::uint64_t changes_made = 0, changes_failed = 0;
+    number disk_losses_survived{};
+    std::vector<std::string> zones_with_only_copy{};
+    bool could_survive_more = false;
 };
 
 struct shared_log {

@@ -12,12 +12,12 @@
 #include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/page/autopilot_section.hpp>
-#include <quorate/service/page/failure_margin.hpp>
 #include <quorate/service/page/gate_drawing.hpp>
 #include <quorate/service/page/html.hpp>
 #include <quorate/service/page/member_table.hpp>
 #include <quorate/service/page/style.hpp>
 #include <quorate/service/page/verdict.hpp>
+#include <quorate/service/page/working_voters.hpp>
 #include <quorate/service/page/zone_margin.hpp>
 #include <string>
 

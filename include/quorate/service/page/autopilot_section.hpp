@@ -70,7 +70,8 @@ inline html autopilot_label(autopilot_status const& pilot) {
     constexpr char const* names[] = {"Standby", "Idle", "Waiting", "Changing", "Paused", "Blocked"};
     std::string const name = names[static_cast<std::size_t>(pilot.state)];
     if (pilot.needs_operator) return state_label(severity::bad, name + ", and needs an operator");
-    if (pilot.state == autopilot_state::paused || pilot.state == autopilot_state::blocked)
+    if (pilot.state == autopilot_state::paused || pilot.state == autopilot_state::blocked ||
+        pilot.could_survive_more)
         return state_label(severity::warning, name);
     return state_label(pilot.state == autopilot_state::idle ? severity::good : severity::neutral,
                        name);

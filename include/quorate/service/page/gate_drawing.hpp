@@ -9,8 +9,8 @@
 #include <optional>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
-#include <quorate/service/page/failure_margin.hpp>
 #include <quorate/service/page/html.hpp>
+#include <quorate/service/page/working_voters.hpp>
 #include <string>
 #include <utility>
 #include <vector>

@@ -71,6 +71,8 @@ inline html member_state(member_view const& m, node_status const& status, bool i
         out = state_label(severity::warning, "Refuses entries");
         note(html{"If this lasts, its data directory is an older copy: {}.",
                   status.autopilot ? "restart it with an empty one" : "replace this member"});
+    } else if (m.is_full) {
+        out = state_label(severity::warning, "Disk full");
     } else if (m.repairs) {
         out = state_label(severity::warning, "Repairing its log");
         note(html{"It has no vote until the repair is complete."});

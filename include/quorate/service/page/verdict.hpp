@@ -13,7 +13,7 @@
 #include <quorate/node/status.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/readiness.hpp>
-#include <quorate/service/page/failure_margin.hpp>
+#include <quorate/service/page/working_voters.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -95,7 +95,7 @@ inline std::string copies_text(quorum_view const& quorum) {
 /// What the configuration survives when all its members work. Every member knows this.
 inline std::string full_strength_text(quorum_view const& quorum) {
     auto const all = all_working(quorum);
-    auto const margin = margin_of(quorum, all);
+    auto const margin = write_margin(quorum, all);
     return "With all members up, the cluster survives " +
            survived_text(quorum, margin, all.any(), "failure") +
            (margin.fatal.empty() && margin.survived != 0 ? ", and perhaps more" : "") +
@@ -111,9 +111,12 @@ inline page_verdict exposure_verdict(cluster_view const& view) {
     if (holders.empty())
         return {severity::warning, start + "new writes may be on fewer disks than usual",
                 "Do not restart a server."};
+    std::string detail = holders.size() == 1 ? "Do not restart it." : "Do not restart them.";
+    for (auto const& m : view.members)
+        if (!m.votes && !m.witness && m.answers == reachability::yes && view.commit <= m.match)
+            detail += " Node " + std::to_string(m.id.value) + " has a copy too, but no vote.";
     return {severity::warning,
-            start + "new writes are only on " + all_voters_of(view.quorum, holders),
-            holders.size() == 1 ? "Do not restart it." : "Do not restart them."};
+            start + "new writes are only on " + all_voters_of(view.quorum, holders), detail};
 }
 
 /// Whether the cluster is protected or exposed, in one line. Empty if it has no witness, or if this
@@ -139,7 +142,10 @@ inline std::string missing_voters_text(quorum_view const& quorum, working_voters
     add(working.down, " is down. ", " are down. ");
     add(answering - working.electing, " is repairing its log and has no vote. ",
         " are repairing their logs and have no vote. ");
-    add(answering - working.committing, " refuses entries. ", " refuse entries. ");
+    add(working.full, " has a full disk. ", " have full disks. ");
+    add(working.lagging, " is catching up. ", " are catching up. ");
+    add(answering - working.committing - working.full - working.lagging, " refuses entries. ",
+        " refuse entries. ");
     return out;
 }
 
@@ -150,11 +156,12 @@ inline page_verdict margin_verdict(cluster_view const& view) {
         return {
             severity::neutral, "Waiting for responses",
             "It is too early to tell the state of " + all_voters_of(quorum, working.unknown) + "."};
-    auto const margin = margin_of(quorum, working);
+    auto const margin = write_margin(quorum, working);
     auto detail = missing_voters_text(quorum, working);
     bool const is_complete = detail.empty();
-    if (!margin.commits) return {severity::bad, "No quorum", detail + "Writes cannot commit."};
-    if (!margin.elects)
+    if (!quorum.commits(working.committing))
+        return {severity::bad, "No quorum", detail + "Writes cannot commit."};
+    if (!quorum.elects(working.electing))
         return {severity::bad, "No quorum for an election",
                 detail + "Writes commit only as long as this node stays the leader."};
     if (is_complete) detail = "All voters respond. ";

@@ -7,8 +7,8 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
-#include <quorate/service/page/failure_margin.hpp>
 #include <quorate/service/page/verdict.hpp>
+#include <quorate/service/page/working_voters.hpp>
 #include <string>
 #include <vector>
 
@@ -29,15 +29,27 @@ inline std::string any_name_of(std::vector<std::string> const& names) {
 /// What follows "the cluster". A zone without a voter that works is left out, because its loss
 /// changes nothing. Empty if no zone remains, or if there is no quorum even now.
 inline std::string zone_losses_text(cluster_view const& view, working_voters const& working) {
-    failure_search const search{view.quorum, working};
+    auto const survives = [&](slot_set lost) {
+        return !effect_of_loss(view.quorum, working, lost).stops_writes;
+    };
     std::vector<std::string> survived, needed;
     for (auto const& zone : zones_of(view))
         if (auto const voters = voters_in(view.quorum, zone) & working.any(); !voters.empty())
-            (search.survives(voters) ? survived : needed).push_back(zone.name);
-    if ((survived.empty() && needed.empty()) || !search.survives({})) return "";
+            (survives(voters) ? survived : needed).push_back(zone.name);
+    if ((survived.empty() && needed.empty()) || !survives({})) return "";
     if (survived.empty()) return "does not survive the loss of zone " + any_name_of(needed);
     return codecs::concat({"survives the loss of zone ", any_name_of(survived),
                            needed.empty() ? "" : ", but not of zone ", any_name_of(needed)});
+}
+
+/// Empty unless the loss of one zone may lose acknowledged writes; otherwise it begins with a
+/// blank.
+inline std::string only_copies_text(cluster_view const& view, working_voters const& working) {
+    std::vector<std::string> names;
+    for (auto const& zone : zones_of(view))
+        if (effect_of_loss(view.quorum, working, voters_in(view.quorum, zone)).loses_writes)
+            names.push_back(zone.name);
+    return names.empty() ? "" : " Zone " + any_name_of(names) + " can hold all copies of a write.";
 }
 
 /// What follows `full_strength_text`; empty if no voter has a zone.
@@ -46,9 +58,9 @@ inline std::string full_strength_zones_text(cluster_view const& view) {
     if (losses.empty()) return "";
     auto unplaced = all_working(view.quorum).any();
     for (auto const& zone : zones_of(view)) unplaced = unplaced - voters_in(view.quorum, zone);
-    auto text = codecs::concat({"With all members up",
-                                witnesses_of(view.quorum).empty() ? "" : " and while protected",
-                                ", it ", losses, "."});
+    auto text = codecs::concat(
+        {"With all members up", witnesses_of(view.quorum).empty() ? "" : " and while protected",
+         ", it ", losses, ".", only_copies_text(view, all_working(view.quorum))});
     if (unplaced.empty()) return text;
     return codecs::concat(
         {text, " No zone is stored for ", all_voters_of(view.quorum, unplaced), "."});
@@ -60,7 +72,7 @@ inline std::string current_zones_text(cluster_view const& view) {
     auto const working = working_now(view);
     auto const losses = working.unknown.empty() ? zone_losses_text(view, working) : "";
     if (losses.empty() || losses == zone_losses_text(view, all_working(view.quorum))) return "";
-    return "At present, the cluster " + losses + ".";
+    return "At present, the cluster " + losses + "." + only_copies_text(view, working);
 }
 
 }  // namespace quorate::inline v1::service

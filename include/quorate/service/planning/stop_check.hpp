@@ -8,11 +8,15 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <quorate/membership/failure_margin.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/service/planning/survey.hpp>
 #include <string>
 #include <utility>
 #include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::service::planning {
 
@@ -35,28 +39,47 @@ public:
             std::exchange(commits_.try_emplace(id, leader.commit).first->second, leader.commit);
         if (leader.is_changing) return "a membership change is in progress";
         if (!leader.has_voter(server_)) return "";
-        // A witness may have entries that only the leader has, even if the others have caught up.
-        bool const may_be_needed = server_ == leader.host || leader.newest_on.empty() ||
-                                   std::ranges::count(leader.newest_on, server_) != 0;
-        if (leader.is_exposed && may_be_needed)
-            return "the cluster is exposed: wait until the other servers have all writes";
-        auto const& system = parsed(leader.system);
-        if (!system) return "its custom quorum system cannot be evaluated: see the status page";
-        slot_set fit;
+        std::vector<node_id> fit;
         std::vector<std::string> reasons;
-        for (std::size_t slot = 0; slot < system->members().size(); ++slot) {
-            auto const voter = system->members()[slot];
-            if (voter == server_) continue;
-            auto const why = why_unfit(voter, group, seen, goal);
-            if (why.empty()) fit.insert(slot);
+        for (auto const voter : leader.voters()) {
+            auto const why = voter == server_ ? "" : why_unfit(voter, group, seen, goal);
+            if (why.empty()) fit.push_back(voter);
             else reasons.push_back(noun_ + " " + std::to_string(voter.value) + " " + why);
         }
-        if (system->commits(fit) && system->elects(fit)) return "";
+        auto const& system = parsed(leader.system);
+        if (!system && !leader.may_fail)
+            return "its custom quorum system cannot be evaluated: see the status page";
+        // Only the leader can evaluate a custom type, but it may still count an unfit voter.
+        auto const effect =
+            system ? effect_of_stop(*system, leader, fit)
+                   : membership::loss_effect{!reasons.empty() || !has(*leader.may_fail, server_),
+                                             leader.is_exposed};
+        if (!effect.stops_writes) return "";
+        if (leader.is_exposed && effect.loses_writes)
+            return "the cluster is exposed: wait until the other servers have all writes";
         return reasons.empty() ? "the other voters are too few for a quorum"
                                : joined(reasons, "; ");
     }
+    /// If not, the check needs `seen_replica::may_fail`.
+    bool can_evaluate(std::string const& system) { return parsed(system).has_value(); }
 
 private:
+    static bool has(std::vector<node_id> const& ids, node_id id) {
+        return std::ranges::count(ids, id) != 0;
+    }
+    membership::loss_effect effect_of_stop(threshold_tree const& system, seen_replica const& leader,
+                                           std::vector<node_id> const& fit) const {
+        auto const slots = [&](std::vector<node_id> const& ids) {
+            return slots_where(system, [&](node_id id) { return has(ids, id); });
+        };
+        membership::voter_facts facts{slots(fit), slots(fit), slots(leader.witnesses)};
+        auto const stopped = slots({server_});
+        // If the leader cannot tell who has the newest entry, it may be this server alone.
+        if (leader.is_exposed)
+            facts.newest =
+                leader.newest_on.empty() ? stopped : slots(leader.newest_on) | slots({leader.host});
+        return effect_of_loss(system, facts, stopped);
+    }
     std::string why_unfit(node_id voter, seen_group const& group, survey const& seen,
                           std::uint64_t goal) const {
         auto const& leader = group.guide();
@@ -92,5 +115,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::service::planning
+
+#include <quorate/macros/pop.hpp>
 
 #endif

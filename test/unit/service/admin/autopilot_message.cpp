@@ -22,7 +22,8 @@ BOOST_AUTO_TEST_CASE(the_status_is_written_as_json) {
         R"("role":"voter","witness":true,"health":"new_disk","since_ms":3000,)"
         R"("note":"no, zone=c"}],)"
         R"("failures_survived":1,"zones_survived":["b","c"],"zones_needed":["a"],)"
-        R"("last_change":"it was done","changes_made":3,"changes_failed":4})"
+        R"("last_change":"it was done","changes_made":3,"changes_failed":4,)"
+        R"("disk_losses_survived":1,"zones_with_only_copy":[],"could_survive_more":false})"
         "\n");
 }
 

@@ -18,9 +18,11 @@ BOOST_AUTO_TEST_CASE(only_zones_with_voters_are_named) {
     BOOST_TEST(full_strength_zones_text(with_zones(four, {"a", "b", "c", "d"})) ==
                "With all members up, it survives the loss of zone a, b or c.");
     BOOST_TEST(full_strength_zones_text(with_zones(four, {"a", "a", "b", "b"})) ==
-               "With all members up, it survives the loss of zone b, but not of zone a.");
+               "With all members up, it survives the loss of zone b, but not of zone a. Zone a can "
+               "hold all copies of a write.");
     BOOST_TEST(full_strength_zones_text(with_zones(four, {"a", "a", "a"})) ==
-               "With all members up, it does not survive the loss of zone a.");
+               "With all members up, it does not survive the loss of zone a. Zone a can hold all "
+               "copies of a write.");
     BOOST_TEST(full_strength_zones_text(with_zones(four, {"a"})) ==
                "With all members up, it survives the loss of zone a. No zone is "
                "stored for nodes 2 and 3.");
@@ -44,7 +46,8 @@ BOOST_AUTO_TEST_CASE(an_exposed_cluster_needs_the_zone_with_the_newest_writes) {
     BOOST_TEST(
         full_strength_zones_text(three).starts_with("With all members up and while protected"));
     BOOST_TEST(current_zones_text(exposed(three, {2})) ==
-               "At present, the cluster survives the loss of zone b or c, but not of zone a.");
+               "At present, the cluster survives the loss of zone b or c, but not of zone a. Zone "
+               "a can hold all copies of a write.");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

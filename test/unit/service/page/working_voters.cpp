@@ -4,14 +4,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/membership/survival.hpp>
-#include <quorate/service/page/failure_margin.hpp>
+#include <quorate/service/page/working_voters.hpp>
 #include <random>
 #include <stdexcept>
 #include <string>
 #include <support/sample_views.hpp>
 #include <support/seeds.hpp>
 
-BOOST_AUTO_TEST_SUITE(service_page_failure_margin)
+BOOST_AUTO_TEST_SUITE(service_page_working_voters)
 
 namespace service = quorate::service;
 using namespace sample_views;
@@ -20,7 +20,7 @@ using quorate::slot_set;
 namespace {
 
 service::failure_margin margin(cluster_view const& v) {
-    return service::margin_of(v.quorum, service::working_now(v));
+    return service::write_margin(v.quorum, service::working_now(v));
 }
 
 /// A weighted majority of members and inner gates. If `repeats`, a member may occur in several.
@@ -81,7 +81,7 @@ BOOST_AUTO_TEST_CASE(with_some_down_it_agrees_with_trying_every_set) {
         auto const some = [&] {
             return all - slot_set{random() & (random() >> 1U) & (random() >> 2U)};
         };
-        service::working_voters const working{some(), some()};
+        service::working_voters const working{{some(), some()}};
         auto const survives = [&](slot_set down) {
             return v.quorum.commits(working.committing - down) &&
                    v.quorum.elects(working.electing - down);
@@ -91,8 +91,7 @@ BOOST_AUTO_TEST_CASE(with_some_down_it_agrees_with_trying_every_set) {
             if (slot_set const down{bits}; down.size() < least && !survives(down))
                 least = down.size();
         for (auto const& quorum : {v.quorum, without_gates(v).quorum}) {
-            auto const m = service::margin_of(quorum, working);
-            BOOST_TEST((m.commits && m.elects) == (least != 0));
+            auto const m = service::write_margin(quorum, working);
             BOOST_TEST(m.fatal.size() == least);
             BOOST_TEST(!survives(m.fatal));
             if (least != 0) BOOST_TEST(m.survived + 1 == static_cast<std::size_t>(least));
@@ -130,7 +129,7 @@ BOOST_AUTO_TEST_CASE(the_search_is_bounded_and_then_gives_a_lower_bound) {
     auto const m = margin(v);
     BOOST_TEST(m.survived == 2U);
     BOOST_TEST(m.fatal.empty());
-    BOOST_TEST(calls <= service::failure_search::tries_max + 33);
+    BOOST_TEST(calls <= 2 * service::failure_margin::tries_max + 1);
 }
 
 // (rule: witness-keeps-positions)
@@ -139,7 +138,7 @@ BOOST_AUTO_TEST_CASE(a_server_with_the_newest_entries_must_remain) {
     auto const five = views::view(views::majority_text(5), 5);
     for (auto const& all : {five, views::without_gates(five)}) {
         auto const margin = [](views::cluster_view const& v) {
-            return quorate::service::margin_of(v.quorum, quorate::service::working_now(v));
+            return quorate::service::write_margin(v.quorum, quorate::service::working_now(v));
         };
         BOOST_TEST(margin(all).survived == 2U);
         auto const two = margin(views::exposed(all, {3, 4}));
@@ -147,6 +146,17 @@ BOOST_AUTO_TEST_CASE(a_server_with_the_newest_entries_must_remain) {
         BOOST_TEST(two.fatal.bits() == 0b11U);
         // Only the leader is certain to have what the witness gets.
         BOOST_TEST(margin(views::exposed(all, {})).indispensable.bits() == 1U);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_full_or_lagging_voter_is_no_margin) {
+    for (auto const trouble :
+         {&service::member_view::is_full, &service::member_view::is_far_behind}) {
+        auto v = view(majority_text(3));
+        BOOST_TEST(service::dispensable_voters(v).bits() == 0b111U);
+        member(v, 3).*trouble = true;
+        BOOST_TEST(margin(v).survived == 0U);
+        BOOST_TEST(service::dispensable_voters(v).bits() == 0b100U);
     }
 }
 

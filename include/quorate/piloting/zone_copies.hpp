@@ -1,0 +1,66 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_PILOTING_ZONE_COPIES_HPP
+#define QUORATE_PILOTING_ZONE_COPIES_HPP
+
+#include <cstddef>
+#include <quorate/membership/failure_margin.hpp>
+#include <quorate/membership/placement.hpp>
+#include <quorate/piloting/seating.hpp>
+#include <quorate/piloting/situation.hpp>
+#include <quorate/quorum_system.hpp>
+#include <utility>
+#include <vector>
+
+/// What a move of seats means for the zones that hold a write. Pure.
+namespace quorate::inline v1::piloting {
+
+/// In how many zones a write is after the seats have moved from `now` to `next`, counted up to
+/// `most`. A spare without a zone may be in any zone, if it takes the seat of a voter that had one.
+/// A seat that a witness has lent counts as the witness's while exposed, so that it can return.
+inline membership::copy_count zone_copies(any_quorum const& quorum, seating const& now,
+                                          seating const& next, std::size_t most) {
+    slot_set anywhere;
+    for (std::size_t slot = 0; slot < now.size(); ++slot)
+        if (next[slot]->zone.empty() && !now[slot]->zone.empty()) anywhere.insert(slot);
+    std::vector<slot_set> zones;
+    for (std::size_t slot = 0; slot < next.size(); ++slot) {
+        auto zone =
+            next[slot]->zone.empty() ? anywhere : seats_in(next, next[slot]->zone) | anywhere;
+        zone.insert(slot);
+        zones.push_back(zone);
+    }
+    auto const count = [&](slot_set witnesses) {
+        return membership::count_copies(quorum, slot_set::first(now.size()), witnesses, zones,
+                                        most);
+    };
+    auto const witnesses = working_voters_of(next).witnesses;
+    auto const lent =
+        seats_where(now, [](server const& s) { return s.lent_vote && s.lent_vote->witness; });
+    auto copies = count(witnesses);
+    if (!(lent - witnesses).empty()) copies.while_exposed = count(witnesses | lent).while_exposed;
+    return copies;
+}
+
+/// The lent votes after the seats have moved. A vote need not return from a holder that has the
+/// same role, and is the only voter in its zone (rule: autopilot-keeps-copies).
+inline std::vector<membership::lent_vote> lent_votes_after(seating const& now,
+                                                           seating const& next) {
+    std::vector<membership::lent_vote> all;
+    for (std::size_t slot = 0; slot < now.size(); ++slot) {
+        server const& from = *now[slot];
+        server const& to = *next[slot];
+        bool const moves = &from != &to;
+        if (!from.lent_vote && !(moves && from.is_failing())) continue;
+        auto vote = from.lent_vote.value_or(membership::lent_vote{{}, from.zone, from.witness});
+        vote.holder = to.id;
+        bool const is_alone = moves && !to.zone.empty() && seats_in(next, to.zone).size() == 1;
+        if (vote.witness != to.witness || !(vote.zone.empty() || vote.zone == to.zone || is_alone))
+            all.push_back(std::move(vote));
+    }
+    return all;
+}
+
+}  // namespace quorate::inline v1::piloting
+
+#endif
