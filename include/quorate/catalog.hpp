@@ -105,7 +105,7 @@ public:
     /// After a restore or a recovery of these groups on that host: its copies replace the groups
     /// that the catalog knows under these numbers, whose replicas are deleted. Errors:
     /// node_not_found, wrong_group (it has none of them), configuration_invalid (a group that would
-    /// be deleted has a leader or a quorum).
+    /// be deleted may have a quorum on hosts that are not gone, or the copy cannot elect a leader).
     template <class Token = default_token>
     auto async_choose_copy(group_set const& groups, node_id on, Token&& token = default_token()) {
         return call<Token>(token,

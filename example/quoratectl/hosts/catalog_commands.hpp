@@ -73,6 +73,7 @@ public:
             return await({{answer::kind::done, "the autopilot has settled"}}, "finished",
                          [&] { return judge(progress_of_autopilot); });
         auto r = record(command_.plan);
+        if (command_.is(gone) && command_.plan && r.is_done()) r.meaning.text += disk_warnings();
         if (!r.is_recorded) return r;
         if (command_.is(replicas) && command_.replicas != 0) return await_replicas(r);
         if (command_.is(pause, resume)) return await_pause(r);
@@ -80,6 +81,7 @@ public:
             r.meaning.text = "marked " + hosts_name(command_.hosts) +
                              (command_.is(gone) ? " as gone" : " as active");
         r.meaning.text += "; 'autopilot wait' waits until the replicas are in place";
+        if (command_.is(gone)) r.meaning.text += disk_warnings();
         return r;
     }
 
@@ -96,6 +98,18 @@ private:
         auto r = catalog_result::of(a);
         r.is_recorded = r.is_done() && !is_plan;
         return r;
+    }
+
+    /// A line for each host of the command that may have a last copy.
+    std::string disk_warnings() {
+        std::string lines;
+        judge([&](catalog_overview const& all) {
+            for (auto const id : command_.hosts)
+                if (auto const why = why_disk_is_needed(all, id); !why.empty())
+                    lines += "\nWARNING: " + why;
+            return intent_progress{};
+        });
+        return lines;
     }
 
     /// The catalog takes a moment to miss a host, and refuses to give it up until then.
@@ -143,7 +157,10 @@ private:
         r.done = replicas;
         r.meaning.text = count_text(replicas) + " would be moved from " + host_name(id) +
                          " to hosts that the autopilot chooses";
-        if (command_.plan) return r;
+        if (command_.plan) {
+            r.meaning.text += disk_warnings();
+            return r;
+        }
         r.meaning.text =
             "moved " + count_text(replicas) + "; " + host_name(id) +
             (command_.new_host ? " is gone, and in no group"

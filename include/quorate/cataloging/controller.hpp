@@ -136,6 +136,7 @@ private:
             auto const sums = work_.sums().host(id);
             if (limit != duration{} && c.heard_at + limit <= now_ && work_.is_complete() &&
                 all_.known.set.is_surveyed && !all_.is_halted && !all_.known.set.is_paused &&
+                work_.sums().count(group_condition::leaderless) == 0 &&
                 work_.sums().count(group_condition::lost) + sums.members + sums.catalogs == 0)
                 r.state = host_state::gone;
             return h.is_admitted ? std::optional{r} : std::nullopt;

@@ -4,6 +4,7 @@
 #define QUORATE_CATALOGING_DECISION_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 #include <quorate/cataloging/creation.hpp>
 #include <quorate/cataloging/seat_planner.hpp>
@@ -61,13 +62,15 @@ inline step adopt(group_view const& g) {
 /// first entry, which a host that was declared gone still has.
 inline step tidy(group_view const& g) {
     bool const is_wanted = g.record && !g.is(group_state::destroyed);
+    // (rule: chosen-copies-run-first)
+    bool const awaits_leader = g.is(group_state::live) && !g.leader;
     for (auto const& r : g.replicas) {
         if (!g.responds(r)) continue;
-        if (r.cluster ? g.all.known.has_ended(g.group, r.cluster) : !is_wanted)
+        if (r.cluster ? g.all.known.has_ended(g.group, r.cluster) && !awaits_leader : !is_wanted)
             return erase(r, r.cluster, end_of_group);
-        if (bool const is_unknown = g.is_unknown(r);
-            is_unknown != (r.state == replica_state::suspended))
-            return step::local({r.host}, {is_unknown ? order_kind::suspend : order_kind::resume,
+        if (bool const must_stop = r.cluster && r.cluster != g.uuid;
+            must_stop != (r.state == replica_state::suspended))
+            return step::local({r.host}, {must_stop ? order_kind::suspend : order_kind::resume,
                                           g.group, r.cluster, r.store});
     }
     return {};
@@ -88,11 +91,13 @@ inline step erase_outdated(group_view const& g) {
 
 /// Precondition: the group is live.
 inline step place(group_view const& g) {
+    assert(g.is(group_state::live));
     auto const may_vote = [&](seat const& s) { return g.health_of(s) <= seat_health::lagging; };
     if (g.replicas.empty())
         return {step_kind::obstacle,
                 {},
-                "no host has reported a replica; start its hosts, or restore or destroy it"};
+                "no host has reported a replica; start its hosts, or restore it; destroying it "
+                "gives up its data"};
     // (rule: autopilot-leaves-lost-quorums)
     if (!g.leader && !(g.guide && g.decides(g.guide->seats, g.guide->quorum, may_vote)))
         return {step_kind::obstacle,
@@ -107,7 +112,7 @@ inline step place(group_view const& g) {
     return next;
 }
 
-/// The next step for one number. Precondition: the catalog's survey has reached all hosts.
+/// The next step for one number. Its caller acts on it only after the survey has reached all hosts.
 inline step decide(group_view const& g) {
     auto const& known = g.all.known;
     if (auto s = adopt(g)) return s;

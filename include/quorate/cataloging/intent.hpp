@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/cataloging/copies.hpp>
 #include <quorate/cataloging/decision.hpp>
 #include <quorate/cataloging/request.hpp>
 #include <quorate/cataloging/survey.hpp>
@@ -195,28 +196,18 @@ private:
     }
     failure choose(group_view const& g, seen_replica const& chosen) {
         std::set<cluster_id> others{g.uuid};
-        for (auto const& r : g.replicas) {
-            others.insert(r.cluster);
-            if (r.cluster != chosen.cluster && r.leads && g.responds(r) && !request_.force)
-                return {errc::configuration_invalid,
-                        codecs::concat(
-                            {"group ", g.group.value, " has a leader on host ", r.host.value,
-                             ", whose data would be deleted; leave the group out, or use force"})};
-        }
-        // Such a group is between two leaders. The chosen host no longer votes in it.
-        auto const may_vote = [&](seat const& s) {
-            return s.who.id != chosen.host && g.health_of(s) <= seat_health::lagging;
-        };
-        if (chosen.cluster != g.uuid && g.guide && !request_.force &&
-            g.decides(g.guide->seats, g.guide->quorum, may_vote))
-            return {errc::configuration_invalid,
-                    codecs::concat({"group ", g.group.value,
-                                    " has a quorum on other hosts, whose data would be deleted; "
-                                    "leave the group out, or use force"})};
+        for (auto const& r : g.replicas) others.insert(r.cluster);
+        std::erase_if(others, [&](cluster_id uuid) {
+            return !uuid || uuid == chosen.cluster || all_.known.has_ended(g.group, uuid);
+        });
         auto const before = edits.size();
-        for (auto const uuid : others)
-            if (uuid && uuid != chosen.cluster && !all_.known.has_ended(g.group, uuid))
-                edits.emplace_back(edits::replaced{g.group, uuid});
+        for (auto const uuid : others) {
+            if (auto const why = why_copy_is_needed(g, uuid, chosen);
+                !why.empty() && !request_.force)
+                return {errc::configuration_invalid,
+                        codecs::concat({"group ", g.group.value, " ", why, ", or use force"})};
+            edits.emplace_back(edits::replaced{g.group, uuid});
+        }
         if (chosen.cluster != g.uuid)
             for (auto& e : record_as_live(g, chosen)) edits.push_back(std::move(e));
         if (edits.size() != before) ++result.changed;

@@ -3,6 +3,7 @@
 #ifndef QUORATE_CATALOGING_MESSAGES_HPP
 #define QUORATE_CATALOGING_MESSAGES_HPP
 
+#include <cassert>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -81,7 +82,10 @@ struct replica_report {
     friend bool operator==(replica_report const&, replica_report const&) = default;
 
     /// Precondition: it leads. Every later configuration of the group has a higher ID.
-    log_id horizon() const { return {leads, configured.index}; }
+    log_id horizon() const {
+        assert(leads);
+        return {leads, configured.index};
+    }
 };
 
 enum class order_kind : std::uint8_t {

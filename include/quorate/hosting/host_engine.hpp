@@ -345,11 +345,11 @@ private:
         notice(text);
     }
     void report_duplicate(peer_identity const& second, link const& running) {
-        notice(codecs::concat(
-            {"ignoring a second host ", second.who.id.value, " at ",
-             transports::printable(second.address), ", because the first still runs at ",
-             transports::printable(running.own_address),
-             "; stop the second, and give it another ID and an empty directory"}));
+        notice(codecs::concat({"ignoring a second host ", second.who.id.value, " at ",
+                               transports::printable(second.address),
+                               ", because the first still runs at ",
+                               transports::printable(running.own_address),
+                               "; stop the second, and give it another ID and a new directory"}));
     }
 
     /// Goes on with the opening or the stop, if the replicas have come far enough.

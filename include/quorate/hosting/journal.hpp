@@ -34,7 +34,9 @@ inline failure with_advice(failure f, std::string const& directory) {
     if (f.code == errc::store_foreign) f.text += "; check the host's id, name and directory";
     if (f.code == errc::store_version) f.text += "; run a newer program";
     if (f.code == errc::store_corrupt)
-        f.text += "; replace this host with one that has a new id and an empty directory";
+        f.text +=
+            "; replace this host with one that has a new id and an empty directory, and "
+            "keep these files until all groups have a leader";
     return f;
 }
 

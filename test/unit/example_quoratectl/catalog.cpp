@@ -100,6 +100,13 @@ BOOST_FIXTURE_TEST_CASE(the_catalog_counts_for_a_stop_and_for_a_drain, four_host
     BOOST_TEST(!ctl::progress_of_emptying(all, {4}).is_done);
     all.hosts[3].health = "dead";
     BOOST_TEST(ctl::progress_of_emptying(all, {4}).is_done);
+    // (rule: silent-disks-may-have-last-copies)
+    for (auto* const count : {&all.groups.lost, &all.groups.leaderless}) {
+        *count = 1;
+        auto const p = ctl::progress_of_emptying(all, {4});
+        BOOST_TEST((!p.is_done && has(p.why, "keep its disk")));
+        *count = 0;
+    }
     all.complete = false;
     BOOST_TEST(!ctl::progress_of_emptying(all, {4}).is_done);
     BOOST_TEST(ctl::why_catalog_needs({4}, all, seen) != "");

@@ -403,11 +403,23 @@ BOOST_FIXTURE_TEST_CASE(the_last_copies_of_a_group_are_dropped_only_by_force, fo
         add_replica(1, host, "stopped").trouble = "stopped";
     add_replica(1, 4, "waiting");
     add_replica(2, 4, "waiting");
-    for (auto const* const line : {"drop 1", "plan drop 1", "drop 1 on 1,2,3"})
+    for (auto const* const line : {"drop 1", "plan drop 1", "drop 1 on 1,2,3", "drop 1 on 1"})
         BOOST_TEST(plan(line) == "1 fails", line);
-    BOOST_TEST(plan("drop 1 on 1") == "1 drop from host 1");
     BOOST_TEST(plan("drop 1 force") == "1 drop from hosts 1,2,3,4 by force");
     BOOST_TEST(plan("drop 2") == "2 drop from host 4");
+}
+
+BOOST_FIXTURE_TEST_CASE(only_a_replica_with_the_same_writes_is_a_copy, four_hosts) {
+    add(1, {1, 2});
+    add_replica(1, 3, "").trouble = "stopped";
+    BOOST_TEST(plan("drop 1") == "1 drop from host 3 by force");
+    seen.hosts.at({1}).catalog = "paused";  // it may have suspended a recovered copy
+    BOOST_TEST((plan("drop 1") == "1 fails" && plan("remove 1 3") == "1 fails"));
+    replica(1, 0).leads = false;
+    replica(1, 0).state = replica(1, 0).trouble = "stopped";
+    BOOST_TEST(plan("drop 1 on 1") == "1 drop from host 1");
+    ++replica(1, 0).commit;
+    BOOST_TEST(plan("drop 1 on 1") == "1 fails");
 }
 
 BOOST_FIXTURE_TEST_CASE(a_host_gets_force_only_for_a_replica_without_a_quorum, four_hosts) {

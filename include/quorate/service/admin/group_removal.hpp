@@ -75,10 +75,16 @@ inline bool may_have_majority(hosting::replica_status const& replica) {
     return std::cmp_less(2 * lacking, members.size());
 }
 
-/// Whether the replica has data, and no other member may have any.
-inline bool is_last_copy(hosting::replica_status const& replica) {
-    if (!replica.node || replica.node->members.empty() || replica.node->witness) return false;
+/// Whether the replica may have data, and no reachable member may have any. A replica that could
+/// not start, such as a suspended copy, shows neither its data nor its members.
+inline bool is_last_copy(hosting::replica_status const& replica,
+                         std::span<link_status const> links) {
+    if (!replica.node) return true;
+    if (replica.node->witness) return false;
+    if (replica.node->members.empty()) return run_state::running < replica.node->state;
     return std::ranges::all_of(replica.node->members, [&](auto const& m) {
+        for (auto const& l : links)
+            if (l.id == m.who.id && !l.is_up) return true;
         return m.who.id == replica.node->id || is_witness(m.who.store) ||
                std::ranges::count(replica.absent, m.who.id) != 0;
     });
@@ -101,7 +107,7 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
     auto const found = hosting::trouble_of(replica, links);
     bool const seems_orphan = found && found->what == trouble::orphan;
     bool const is_stopped = found && found->what == trouble::stopped;
-    if ((is_stopped || seems_orphan) && !r.force && is_last_copy(replica))
+    if ((is_stopped || seems_orphan) && !r.force && is_last_copy(replica, links))
         return cluster_answer{answer_kind::refused, errc::configuration_invalid,
                               name +
                                   " may be the group's last copy; use force only if the group was "
@@ -130,7 +136,7 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
     if (!r.plan) return std::nullopt;
     auto text = "delete " + name + " from this host\n";
     if (!is_unused) text += "WARNING: " + risk + "\n";
-    else if (is_last_copy(replica)) text += "WARNING: this may be the group's last copy\n";
+    else if (is_last_copy(replica, links)) text += "WARNING: this may be the group's last copy\n";
     return cluster_answer{answer_kind::planned, errc::ok, std::move(text)};
 }
 

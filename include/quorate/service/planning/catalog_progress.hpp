@@ -11,6 +11,7 @@
 #include <quorate/service/planning/survey.hpp>
 #include <quorate/service/planning/voters.hpp>
 #include <string>
+#include <utility>
 
 /// Judges how far a catalog has come with an operator's request. Pure.
 namespace quorate::inline v1::service::planning {
@@ -50,6 +51,16 @@ inline intent_progress progress_of_autopilot(payloads::catalog_overview const& a
             all.phase == "paused", all.moves_done};
 }
 
+/// Why the disk of a host that is down may still be needed; empty if it is not. The catalog learns
+/// a group's members only from its replicas (rule: silent-disks-may-have-last-copies).
+inline std::string why_disk_is_needed(payloads::catalog_overview const& all, node_id id) {
+    auto const* const h = find_host(all, id);
+    auto const unserved = all.groups.lost + all.groups.leaderless + all.groups.creating;
+    if ((h && responds(*h)) || unserved == 0) return "";
+    return host_name(id) + " does not respond, and may have the last copy of up to " +
+           count_text(unserved) + " without a leader; keep its disk, and start it if you can";
+}
+
 /// Done when the host is in no group, and has deleted its replicas unless it is down.
 inline intent_progress progress_of_emptying(payloads::catalog_overview const& all, node_id id) {
     auto p = progress_of_autopilot(all);
@@ -60,6 +71,10 @@ inline intent_progress progress_of_emptying(payloads::catalog_overview const& al
     // A move that began before the drain may still bring a replica, and no figure has it yet.
     bool const may_have_more = h && responds(*h) && (h->stored != 0 || all.groups.moving != 0);
     p.is_done = all.complete && p.remaining == 0 && !(h && h->catalog) && !may_have_more;
+    if (auto why = why_disk_is_needed(all, id); !why.empty()) {
+        p.is_done = false;
+        p.why = std::move(why);
+    }
     return p;
 }
 

@@ -12,17 +12,21 @@
 /// Decides which replicas may be deleted (rule: drop-spares-members). Pure.
 namespace quorate::inline v1::service::planning {
 
-/// Whether the step deletes a replica that may have data, and leaves no other such replica of
-/// its cluster. A group of the same number that was created later is no copy.
-inline bool deletes_all_copies(step const& s, seen_group const& group) {
+/// Whether the step deletes a replica that may have data, and leaves no replica of its cluster
+/// with as much. A group of the same number that was created later is no copy.
+inline bool deletes_all_copies(step const& s, seen_group const& group, survey const& seen) {
     auto const has_data = [](seen_replica const& r) {
         return !r.is_empty() && !(r.runs() && r.members.empty()) && !r.has_witness(r.host);
     };
     return std::ranges::any_of(s.at, [&](node_id id) {
         auto const& deleted = *group.on(id);
+        auto const is_copy = [&](seen_replica const& r) {
+            // A replica that cannot start shows no cluster. A catalog suspends those of another.
+            if (!deleted.cluster) return r.leads && !seen.has_catalog();
+            return r.cluster == deleted.cluster && (r.leads || deleted.commit <= r.commit);
+        };
         return has_data(deleted) && std::ranges::none_of(group.replicas, [&](auto const& r) {
-                   return has_data(r) && std::ranges::count(s.at, r.host) == 0 &&
-                          (!r.cluster || !deleted.cluster || r.cluster == deleted.cluster);
+                   return has_data(r) && std::ranges::count(s.at, r.host) == 0 && is_copy(r);
                });
     });
 }
@@ -32,6 +36,14 @@ inline bool deletes_all_copies(step const& s, seen_group const& group) {
 inline bool is_stopped_server(node_id id, seen_group const& group) {
     auto const& guide = group.guide();
     return !guide.witnesses.empty() && !guide.has_witness(id) && group.on(id)->trouble == "stopped";
+}
+
+/// Whether the replica has stopped, and its host cannot tell that another host has its data.
+inline bool needs_force_at_host(node_id id, seen_group const& group) {
+    auto const& r = *group.on(id);
+    auto const has_copy = [&](node_id other) { return other != id && group.on(other); };
+    return is_stopped_server(id, group) ||
+           (r.trouble == "stopped" && std::ranges::none_of(r.members, has_copy));
 }
 
 /// Whether the step deletes a stopped server that an exposed group may be waiting for. A leader
@@ -69,7 +81,7 @@ inline void plan_drop(host_request const& request, survey const& seen, group_id 
         return plan.refuse(g,
                            "no other host has a replica of this number: use 'destroy', or name "
                            "this group alone and leave out 'working'");
-    bool const deletes_all = deletes_all_copies(s, group);
+    bool const deletes_all = deletes_all_copies(s, group, seen);
     if (deletes_all && !request.force)
         return plan.refuse(g,
                            "this would delete all copies of its data that were found; append "
@@ -88,7 +100,7 @@ inline void plan_drop(host_request const& request, survey const& seen, group_id 
                (deletes_all && (r.trouble == "stopped" || r.is_empty()));
     };
     s.force = drops_any || (request.force && std::ranges::all_of(s.at, is_idle));
-    auto const needs_force = [&](node_id id) { return is_stopped_server(id, group); };
+    auto const needs_force = [&](node_id id) { return needs_force_at_host(id, group); };
     if (std::ranges::all_of(s.at, needs_force)) s.force = true;
     if (!s.at.empty()) return plan.steps.push_back(std::move(s));
     if (keeps_one && request.groups.count() == 1)

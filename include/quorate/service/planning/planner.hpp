@@ -482,11 +482,15 @@ private:
                .group = g,
                .at = {old.host},
                .is_preparation = is(host_verb::destroy)};
+        if (!old.cluster && old.is_abandoned() && deletes_all_copies(s, group, seen_))
+            return plan_.refuse(g, host_name(old.host) +
+                                       " has a replica that cannot start, and may be the last copy "
+                                       "of another group; keep one with 'catalog choose'");
         if (group.is_outdated(old)) s.outdated[old.host] = old.commit;
         // If its former partners have left too, its host takes it for the last copy.
         else if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
             s.force = (!old.runs() && is_stranded(old, group, seen_)) ||
-                      is_stopped_server(old.host, group);
+                      needs_force_at_host(old.host, group);
         else
             return plan_.wait(g, host_name(old.host) +
                                      " is no longer a member, but has not yet deleted its replica");

@@ -48,6 +48,9 @@ BOOST_AUTO_TEST_CASE(a_last_copy_is_dropped_only_by_force) {
     replica.node->state = run_state::stopped;
     replica.node->members = {{{replica.node->id, {1, 1}}, "h:1"}, {{{9}, {9, 9}}, "h:9"}};
     BOOST_TEST(!decide_drop({}, replica, {}));
+    std::vector<quorate::link_status> const down{{{9}, "h:9", false, {}}};
+    BOOST_TEST(decide_drop({}, replica, down).has_value());
+    BOOST_TEST(decide_drop({}, {.group = {7}, .why_not = "it is suspended"}, {}).has_value());
     replica.absent = {{9}};
     BOOST_TEST((decide_drop({}, replica, {}).value().kind == answer_kind::refused));
     BOOST_TEST(!decide_drop({.force = true}, replica, {}));
