@@ -13,6 +13,7 @@
 #include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/replica_directories.hpp>
+#include <quorate/hosting/restore_manifest.hpp>
 #include <quorate/hosting/stopped_log.hpp>
 #include <quorate/membership/successor.hpp>
 #include <quorate/snapshot_stores/files.hpp>
@@ -93,12 +94,21 @@ private:
         return {};
     }
 
-    failure keep_own_share(std::vector<listed_group>& listed) const {
+    hosting::restore_manifest manifest_of(std::vector<listed_group> const& listed) const {
+        group_set all;
+        for (auto const& g : listed) all.add(g.group);
+        auto const list = group_list::encode(listed);  // it ends with its checksum
+        hosting::restore_manifest m{reader{list.view().last(4)}.u32(), how_.hosts, all.ranges()};
+        std::ranges::sort(m.hosts);
+        return m;
+    }
+    failure keep_own_share(std::vector<listed_group>& listed) {
         if (how_.hosts.empty()) return {};
         if (std::ranges::count(how_.hosts, options_.id) == 0)
             return {errc::option_invalid, codecs::concat({"restore: host ", options_.id.value,
                                                           " is not among the hosts that share the "
                                                           "restore; check its ID and their list"})};
+        manifest_ = manifest_of(listed);
         std::erase_if(listed, [&](listed_group const& g) {
             return restoring_host(g.group, how_.hosts) != options_.id;
         });
@@ -150,7 +160,8 @@ private:
             if (auto f = copy_state(g, replica, store)) return of_group(g.group, f);
             stage_restored(replica, store);
         }
-        return log.commit();
+        if (auto f = log.commit(); f || how_.hosts.empty()) return f;
+        return hosting::write_manifest(options_.store.files, options_.directory, manifest_);
     }
     /// A small state goes to the log, because a replica with one snapshot file keeps using files.
     failure copy_state(listed_group const& g, restored_node const& replica,
@@ -177,6 +188,7 @@ private:
     work_progress& progress_;
     restore_host_options how_;
     trial_load trial_;
+    hosting::restore_manifest manifest_;
     std::map<group_id, restored> report_;
     std::vector<std::pair<listed_group, restored_node>> plans_;
     std::uint64_t file_bytes_ = 0;

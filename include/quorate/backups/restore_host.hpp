@@ -46,7 +46,8 @@ template <class Policies>
 /// options, and add hosts with empty directories by membership changes.
 ///
 /// To spread the groups over several hosts, call it on each with the same `how.hosts`. A new
-/// `catalog` of these hosts then adopts and replicates the groups.
+/// `catalog` of these hosts then adopts and replicates the groups, and reports a missing share as
+/// lost. A host with `catalog_options::hosts` serves a restored group only once it is adopted.
 ///
 /// To restore lost groups while others still run, list them in `how.groups`. A second copy of a
 /// running group would answer reads with old data, and accept writes that the group never sees.

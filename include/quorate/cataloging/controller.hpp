@@ -64,6 +64,12 @@ public:
                 out.emplace(id, c.address);
     }
 
+    /// Adds the hosts that have obeyed this catalog, even if they are gone.
+    void add_recorded_hosts(address_map& out) const {
+        for (auto const& [id, h] : all_.known.hosts)
+            if (h.store) out.emplace(id, h.address);
+    }
+
     // Call `advance` after each of these three, and once per heartbeat interval.
 
     void on_report(node_id from, report const& r, effects& out) {

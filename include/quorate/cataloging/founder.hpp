@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <quorate/cataloging/backup.hpp>
 #include <quorate/cataloging/survey.hpp>
@@ -64,6 +65,10 @@ public:
     }
 
     void on_report(node_id from, report const& r) { seen_.take(from, r); }
+    void on_share(node_id from, restored_share s) {
+        if (seen_.hosts().contains(from) && is_valid(s.manifest.groups))
+            shares_[from] = std::move(s);
+    }
     void advance(duration now, effects& out) {
         seen_.advance(now);
         for (auto const& each : seen_.hosts())
@@ -103,6 +108,7 @@ public:
                 return {
                     errc::change_in_progress,
                     codecs::concat({"host ", id.value, " is creating a catalog too; wait for it"})};
+        if (is_automatic()) return find_two_backups();
         return asked_ == verb::adopt ? find_two_groups() : failure{};
     }
     /// The catalog to create, under the highest number that no host has used.
@@ -116,13 +122,49 @@ public:
             id.replaces[old.uuid] = old.group;
             id.group.value = std::min(id.group.value, old.group.value - 1);
         }
-        while (seen_.groups().contains(id.group) || known_.groups.find(id.group)) --id.group.value;
+        auto all = id.replaces.empty() ? restored_groups(uuid) : std::vector<edit>{};
+        all.insert(all.end(), edits_.begin(), edits_.end());
+        records first;
+        first.apply({.all = all});
+        while (seen_.groups().contains(id.group) || first.groups.find(id.group)) --id.group.value;
         add_contacts(b.hosts);
-        b.founding = encode_value(edits_);
+        b.founding = encode_value(all);
         return b;
     }
 
 private:
+    /// The different restores that the hosts' present disks are from, each with its lowest host.
+    std::map<node_id, hosting::restore_manifest const*> restores() const {
+        std::map<node_id, hosting::restore_manifest const*> all;
+        for (auto const& [id, share] : shares_) {
+            auto const is_same = [&m = share.manifest](auto const& other) {
+                return m.backup == other.second->backup && m.hosts == other.second->hosts;
+            };
+            if (share.store == seen_.hosts().at(id).facts.store &&
+                std::ranges::none_of(all, is_same))
+                all[id] = &share.manifest;
+        }
+        return all;
+    }
+    /// Records all groups of the backup under UUIDs that no replica has. The catalog's survey
+    /// corrects those that it finds, and the others count as lost (rule: shares-make-a-whole).
+    std::vector<edit> restored_groups(cluster_id base) const {
+        std::vector<edit> all;
+        for (auto const& each : restores())
+            for (auto const range : each.second->groups)
+                all.emplace_back(edits::groups{range, {group_state::live, base}});
+        return all;
+    }
+    failure find_two_backups() const {
+        auto const all = restores();
+        if (all.size() < 2) return {};
+        return {
+            errc::store_foreign,
+            codecs::concat({"hosts ", all.begin()->first.value, " and ", all.rbegin()->first.value,
+                            " were restored from different backups, or with different lists; "
+                            "repeat the wrong restore in a new directory, or accept the mix "
+                            "with 'quoratectl catalog rebuild'"})};
+    }
     failure find_two_groups() const {
         for (auto const& [group, replicas] : seen_.groups())
             for (auto const& a : replicas)
@@ -142,6 +184,7 @@ private:
     std::optional<verb> asked_;
     bool force_ = false;
     survey seen_;
+    std::map<node_id, restored_share> shares_;
     std::vector<edit> edits_;
     records known_;  ///< after `edits_`
 };

@@ -4,6 +4,7 @@
 #define QUORATE_CATALOGING_MEMBER_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstdint>
 #include <optional>
 #include <quorate/cataloging/replica_agent.hpp>
@@ -12,8 +13,14 @@
 #include <string>
 #include <tuple>
 #include <utility>
+#include <vector>
 
 namespace quorate::inline v1::cataloging {
+
+inline constexpr char const* yielded_text =
+    "this host serves nothing, because it obeys a second catalog, which was created while the "
+    "hosts of the first were unreachable; to rejoin them, restart it with a new directory, and "
+    "keep the old one if you need its writes (see \"Two catalogs\" in doc/groups.md)";
 
 /// A host as the member of a catalog. It stores which catalog the host obeys, and answers polls
 /// (rule: hosts-obey-one-catalog). Used on the host's strand.
@@ -38,12 +45,19 @@ public:
             return {errc::store_version, host_.options.directory +
                                              ": the record of this host's catalog has an unknown "
                                              "format; run a newer program"};
-        if (!stored.group) bound_.is_joining = !options_.hosts.empty() && is_empty();
+        if (!options_.hosts.empty()) {
+            auto bad = hosting::read_manifest(host_.options.store.files, host_.options.directory,
+                                              manifest_);
+            if (bad && !stored.group) return bad;
+            if (!stored.group) await_catalog();
+        }
         show_binding();
         return {};
     }
 
     binding const& bound() const { return bound_; }
+    /// Set if the host's directory began as a share of a backup.
+    std::optional<hosting::restore_manifest> const& manifest() const { return manifest_; }
     bool has_catalog() const { return bound_.catalog.uuid || !options_.hosts.empty() || next_; }
     /// The catalog's leader, if it has called lately.
     node_id leader() const { return now() < polled_at_ + times_.silence() ? leader_ : node_id{}; }
@@ -58,6 +72,11 @@ public:
     void on_replica(group_id group) { agent_.on_replica(group); }
     /// See `catalog_hooks::refuse`.
     failure refuse(group_id group) const {
+        if (bound_.has_yielded()) return {errc::no_configuration, yielded_text};
+        if (agent_.is_suspended(group) && !bound_.catalog.uuid)
+            return {errc::no_configuration,
+                    "this restored copy waits for the catalog to adopt it; if this lasts, run "
+                    "'quoratectl autopilot'"};
         if (agent_.is_suspended(group))
             return {errc::wrong_cluster,
                     "the catalog knows another group under this number; keep one with 'quoratectl "
@@ -73,25 +92,48 @@ public:
         next.is_joining = bound_.is_joining || (!bound_.catalog.uuid && is_empty());
         next.hosts.insert(bound_.hosts.begin(), bound_.hosts.end());
         next.suspended = bound_.suspended;
+        next.suspended.erase(group_id{});  // the new catalog resumes the replicas that it adopts
         next_ = std::move(next);
         leader_ = {};
         last_poll_ = 0;
         agent_.change_leader();
         advance();
     }
-    /// Continues a switch, or the creation of the catalog.
+    /// Whether `yield_to_rival` may be called. Hosts without a list have adopted their catalog on request.
+    bool may_yield() const {
+        return bound_.catalog.uuid && !next_ && !bound_.has_yielded() && !options_.hosts.empty();
+    }
+    /// Suspends all replicas until the next switch, and deletes nothing
+    /// (rule: second-catalogs-yield). Precondition: `may_yield()`.
+    void yield_to_rival() {
+        assert(may_yield());
+        bound_.suspended[{}] = {};
+        bound_.is_joining = true;
+        stopping_ = host_.log->groups();
+        for (auto const group : stopping_)
+            bound_.suspended[group] = host_.log->image_of(group)->store;
+        leader_ = {};
+        agent_.change_leader();
+        save();
+        advance();
+    }
+    /// Continues a switch, a yield, or the creation of the catalog.
     void advance() {
+        std::erase_if(stopping_, [this](group_id group) {
+            return !replicas_.view_of(group) || replicas_.interrupt(group, [] { return false; });
+        });
         if (next_ && is_free(bound_.catalog) && is_free(next_->catalog)) {
             bound_ = *std::exchange(next_, {});
             save();
         }
-        if (!next_ && bound_.catalog.uuid && !bound_.leader_term) create_catalog();
+        if (!next_ && bound_.catalog.uuid && !bound_.leader_term && !bound_.has_yielded())
+            create_catalog();
     }
 
     /// Whether the poll is the newest one of this host's catalog. If so, it runs its orders.
     bool obey(node_id from, poll const& p) {
         if (!next_ && must_switch_to(p)) switch_to({p.catalog, p.id.leader_term});
-        if (next_ || p.id.catalog != bound_.catalog.uuid ||
+        if (next_ || bound_.has_yielded() || p.id.catalog != bound_.catalog.uuid ||
             std::pair{p.id.leader_term, p.id.number} <= std::pair{bound_.leader_term, last_poll_})
             return false;
         if (p.id.leader_term != bound_.leader_term) agent_.change_leader();
@@ -129,6 +171,22 @@ public:
 private:
     duration now() const { return host_.over->table().now(); }
 
+    /// Suspends the restored replicas that have never run: such a replica is its group's only
+    /// member, and has not voted for itself (rule: restored-copies-wait).
+    void await_catalog() {
+        for (auto const group : host_.log->groups()) {
+            auto const image = host_.log->image_of(group);
+            auto const& stored = image->log.outline().configurations;
+            if (stored.empty() || image->log.contents().ballot.voted_for.id ||
+                image->log.last() != image->log.base().index)
+                continue;
+            auto const c = formats::decode(stored.back().payload.view());
+            if (c && c->current.members.size() == 1 &&
+                c->current.members[0].who.store == image->store)
+                bound_.suspended[group] = image->store;
+        }
+        bound_.is_joining = is_empty() || !bound_.suspended.empty();
+    }
     /// A group's leader may have asked a wiped host for an empty replica before the first poll.
     bool is_empty() const {
         return std::ranges::all_of(host_.log->groups(), [this](group_id group) {
@@ -207,6 +265,8 @@ private:
     binding bound_;
     replica_agent<Policies> agent_;
     std::optional<binding> next_;  ///< during a switch
+    std::optional<hosting::restore_manifest> manifest_;
+    std::vector<group_id> stopping_;  ///< replicas that `yield_to_rival` has not interrupted yet
     node_id leader_;
     std::uint64_t last_poll_ = 0;
     std::optional<std::uint64_t> session_;  ///< of its last report

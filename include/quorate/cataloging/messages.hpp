@@ -11,6 +11,7 @@
 #include <quorate/cataloging/request.hpp>
 #include <quorate/cataloging/status.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/hosting/restore_manifest.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -42,7 +43,11 @@ struct binding {
     /// While this host is creating the catalog: its first edits, encoded. A crash would otherwise
     /// lose the backup, and the list of the hosts that are gone.
     byte_string founding{};
-    std::map<group_id, incarnation> suspended{};  ///< the replicas that must not start
+    /// The replicas that must not start. An entry for no group stands for all replicas.
+    std::map<group_id, incarnation> suspended{};
+
+    /// (rule: second-catalogs-yield)
+    bool has_yielded() const { return suspended.contains({}); }
 };
 
 /// A member of a group.
@@ -198,7 +203,20 @@ struct answer {
     reply what{};
 };
 
-using host_message = std::variant<poll, report, search, referral, call, answer>;
+/// From a host that has met a host of another catalog.
+struct claim {
+    catalog_id catalog{};
+    address_map hosts{};  ///< that have obeyed this catalog; empty if they are left out
+    bool has_leader = false;
+};
+/// From a host that has restored a share of a backup, before its report to a founder.
+struct restored_share {
+    incarnation store{};  ///< of the host's log
+    hosting::restore_manifest manifest{};
+};
+
+using host_message =
+    std::variant<poll, report, search, referral, call, answer, claim, restored_share>;
 
 /// What a pure part of the catalog asks its shell to do.
 struct effects {

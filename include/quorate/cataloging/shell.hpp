@@ -15,6 +15,7 @@
 #include <quorate/cataloging/attach.hpp>
 #include <quorate/cataloging/call_table.hpp>
 #include <quorate/cataloging/controller.hpp>
+#include <quorate/cataloging/foreign_hosts.hpp>
 #include <quorate/cataloging/founder.hpp>
 #include <quorate/cataloging/member.hpp>
 #include <quorate/codecs/uuid_text.hpp>
@@ -118,6 +119,7 @@ private:
             return bad;
         if (auto bad = member_->has_catalog() ? check_host() : failure{}) return bad;
         may_found_ = founder::first_of(options_.hosts) == o.id;
+        if (member_->bound().has_yielded()) out_.lines.push_back({yielded_text, true});
         show_own_status();
         return {};
     }
@@ -160,6 +162,8 @@ private:
             finish(id, std::move(result));
         for (auto const id : std::exchange(created_, {})) finish(id, {});
         keep_contact();
+        send_claims();
+        check_list();
         if (!member_->leader()) show_own_status();
         run();
     }
@@ -200,6 +204,7 @@ private:
         std::visit([&](auto& what) { this->on(from, what); }, m);
     }
     void on(node_id from, poll& p) {
+        if (p.id.catalog) hear(from, {p.catalog, p.hosts, true});
         if (p.id.catalog && !member_->obey(from, p)) {
             if (!member_->is_foreign(p)) return;
             refer(from);
@@ -209,6 +214,7 @@ private:
         }
         auto r = member_->answer(p);
         r.host.is_founding = founder_ && !founder_->is_automatic();
+        if (!p.id.catalog) send_share(from, p.wants_peers || p.after != r.after);
         host().log->when_durable(
             [me = this->shared_from_this(), from, r = std::move(r)](failure const& bad) mutable {
                 if (bad || !me->member_) return;
@@ -217,6 +223,7 @@ private:
             });
     }
     void on(node_id from, report& r) {
+        hear(from, {r.host.catalog});
         if (controller_) controller_->on_report(from, r, out_);
         if (!founder_) return;
         founder_->on_report(from, r);
@@ -250,6 +257,67 @@ private:
         auto const id = a.id;
         if (auto result = calls_.on_answer(from, std::move(a), now()))
             finish(id, std::move(*result));
+    }
+
+    void on(node_id from, claim& c) { hear(from, c); }
+    void on(node_id from, restored_share& s) {
+        if (founder_) founder_->on_share(from, std::move(s));
+    }
+    /// A manifest may be large, so a founder that has polled before gets it less often.
+    void send_share(node_id to, bool is_first) {
+        auto const& manifest = member_->manifest();
+        if (!manifest || member_->bound().catalog.uuid || (!is_first && now() < share_at_)) return;
+        share_at_ = now() + times_.election / 2;
+        out_.messages.emplace_back(to, restored_share{host().log->store(), *manifest});
+    }
+
+    // ---- other catalogs (rule: second-catalogs-yield)
+
+    void hear(node_id from, claim const& c) {
+        auto const& own = member_->bound();
+        if (foreign_.hear(own, from, c, now())) {
+            claim_at_ = {};
+            out_.lines.push_back(
+                {codecs::concat({"host ", from.value,
+                                 " obeys another catalog, so clients are not sent there; check its "
+                                 "directory and its --found list"}),
+                 true});
+        }
+        if (!member_->may_yield() || !foreign_.prevailing(own, member_->manifest().has_value()))
+            return;
+        out_.lines.push_back({yielded_text, true});
+        stop_leading();
+        member_->yield_to_rival();
+        show_own_status();
+    }
+    /// While two catalogs are linked, each host tells all others which one it obeys.
+    void send_claims() {
+        if (now() < claim_at_) return;
+        claim_at_ = now() + times_.election;
+        foreign_.forget_before(now() - times_.silence());
+        auto const foreign = foreign_.ids();
+        host().over->set_foreign(foreign);
+        auto const& own = member_->bound();
+        if (foreign.empty() && !own.has_yielded()) return;
+        claim full{own.catalog, own.hosts, static_cast<bool>(member_->leader())};
+        if (controller_) controller_->add_recorded_hosts(full.hosts);
+        for (auto const& [id, l] : host().over->table().all())
+            if (l.is_up())
+                out_.messages.emplace_back(
+                    id, foreign.contains(id) && !own.has_yielded() ? full : claim{own.catalog});
+    }
+    /// Warns once if the service has outgrown its list.
+    void check_list() {
+        auto const wanted =
+            std::min<std::size_t>(options_.catalog_replicas, member_->bound().hosts.size());
+        if (options_.hosts.empty() || wanted <= options_.hosts.size() ||
+            std::exchange(has_warned_, true))
+            return;
+        out_.lines.push_back(
+            {codecs::concat({"list at least ", wanted,
+                             " hosts in --found; if all listed hosts start empty while the others "
+                             "are down, they create a second catalog"}),
+             true});
     }
 
     // ---- finding the catalog
@@ -299,14 +367,25 @@ private:
         status_.group = own.group;
         status_.leader = {};
         status_.is_complete = false;
-        status_.phase = own.uuid                 ? catalog_phase::leaderless
+        bool const has_yielded = member_->bound().has_yielded();
+        status_.phase = own.uuid && !has_yielded ? catalog_phase::leaderless
                         : member_->has_catalog() ? catalog_phase::joining
                                                  : catalog_phase::none;
-        if (own.uuid)
+        if (has_yielded) status_.text = yielded_text;
+        else if (own.uuid)
             status_.text =
                 "no leader of the catalog has called this host; reads and writes go on, but no "
                 "group is created, destroyed or repaired";
         else if (founder_) status_.text = "creating the catalog: " + founder_obstacle_.text;
+        else if (member_->manifest() && !may_found_ && founder::first_of(options_.hosts) == self())
+            status_.text =
+                "this restored host has met a host with a catalog, and waits for its leader; if "
+                "the "
+                "restore replaces that service, stop its hosts, and restart this host";
+        else if (member_->manifest())
+            status_.text = codecs::concat(
+                {"waiting for the catalog; all listed hosts must run, with the same backup; host ",
+                 founder::first_of(options_.hosts).value, " reports what is missing"});
         else if (member_->has_catalog())
             status_.text = "waiting for the catalog; its first start needs all listed hosts";
         else status_.text = "these hosts have no catalog; 'quoratectl catalog adopt' creates one";
@@ -395,7 +474,9 @@ private:
         if (member_->bound().catalog.uuid != founded_from_)
             bad = {errc::change_in_progress,
                    "another host has just created a catalog; check its status"};
-        founder_obstacle_ = founder_->obstacle();
+        auto const before = std::exchange(founder_obstacle_, founder_->obstacle());
+        if (founder_obstacle_.code == errc::store_foreign && before.code != errc::store_foreign)
+            out_.lines.push_back({founder_obstacle_.text, true});
         if (!bad && founder_obstacle_.code == errc::wrong_cluster) bad = founder_obstacle_;
         if (!bad && founder_obstacle_) return;
         if (founding_) founding_->groups = founder_->groups();
@@ -447,7 +528,8 @@ private:
             if (auto bad = begin_founding(id, r)) finish(id, {std::move(bad)});
             return;
         }
-        if (!member_->has_catalog()) return finish(id, {{errc::no_configuration, status().text}});
+        if (!member_->has_catalog() || member_->bound().has_yielded())
+            return finish(id, {{errc::no_configuration, status().text}});
         if (r.what == verb::locate)
             calls_.add_search(id, std::move(r), linked_servers(), now(), out_);
         else calls_.add(id, std::move(r), now(), is_patient, member_->leader(), out_);
@@ -456,7 +538,7 @@ private:
     std::set<node_id> linked_servers() const {
         std::set<node_id> all;
         for (auto const& [id, l] : host().over->table().all())
-            if (l.is_up() && !is_witness(l.who.store)) all.insert(id);
+            if (l.is_up() && !is_witness(l.who.store) && !foreign_.contains(id)) all.insert(id);
         return all;
     }
     /// `host::async_create` also waits for this host's own replica, if it has one.
@@ -491,6 +573,10 @@ private:
     duration tick_at_{};
     duration contact_at_{};
     referral referred_;
+    foreign_hosts foreign_;
+    duration claim_at_{};
+    duration share_at_{};
+    bool has_warned_ = false;  ///< of a short list
 
     std::optional<controller> controller_;
     std::pair<cluster_id, term> leading_;  ///< none unless this host's replica leads

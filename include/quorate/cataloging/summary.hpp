@@ -128,9 +128,9 @@ private:
         for (auto const& [id, c] : seen.hosts())
             if (c.is_foreign && !all.known.is_gone(id))
                 add(s.troubles, {},
-                    codecs::concat(
-                        {"host ", id.value,
-                         " obeys another catalog; declare it gone, or rebuild the catalog"}));
+                    codecs::concat({"host ", id.value,
+                                    " obeys another catalog; keep its directory, and "
+                                    "see \"Two catalogs\" in doc/groups.md"}));
         if (work.troubled().contains(s.group))
             add(s.troubles, s.group, work.trouble_of(s.group).text);
         for (auto const group : work.troubled())

@@ -35,7 +35,8 @@ struct catalog_hooks {
     std::function<void(node_id from, bytes_view)> on_message;
     /// A replica was added or dropped, or its node has started or stopped.
     std::function<void(group_id)> on_replica;
-    /// Why this host must not run a replica of the group; none if it may.
+    /// Why this host must not run a replica of the group; none if it may. The code
+    /// no_configuration concerns the whole host, and is not logged for each group.
     std::function<failure(group_id)> refuse;
 
     /// Whether groups are created and destroyed through the following functions.

@@ -327,7 +327,9 @@ private:
         std::vector<link_status> all;
         for (auto const& [id, l] : links_->table().all()) {
             if (!l.is_up() && links_->is_retired(id)) continue;  // tools would wait for that host
-            auto const a = for_clients(l.announced);
+            // Clients and tools would find other groups under the same numbers there.
+            auto const a =
+                links_->is_foreign(id) ? announced_addresses{} : for_clients(l.announced);
             all.push_back({id, l.dialled_at, l.is_up(), l.why,
                            announcements::complete(a.client, l.dialled_at),
                            announcements::complete(a.admin, l.dialled_at), a.version,

@@ -209,6 +209,11 @@ public:
             if (table_.name(id, address)) on_table_changed();
         }
     }
+    /// These hosts obey another catalog, in place of those of the last call.
+    void set_foreign(std::set<node_id> const& hosts) {
+        if (std::exchange(foreign_hosts_, hosts) != hosts) on_table_changed();
+    }
+    bool is_foreign(node_id id) const { return foreign_hosts_.contains(id); }
     bool is_retired(node_id id) const { return retired_hosts_.contains(id); }
     /// The message may be lost. A host without a catalog ignores it.
     void send_to_host(node_id to, bytes_view message) {
@@ -809,6 +814,7 @@ private:
 
     std::set<node_id> kept_hosts_;
     std::set<node_id> retired_hosts_;
+    std::set<node_id> foreign_hosts_;
     std::vector<group_id> active_;
     group_id exempt_;
     bool notes_activity_ = false;

@@ -584,7 +584,7 @@ private:
         note_started(r);
         if (host_.log->has(group)) {
             host_.board.put(group, {}, why.text);
-            report_failed_start(group, why);
+            if (why.code != errc::no_configuration) report_failed_start(group, why);
         } else {
             erase(group);
         }

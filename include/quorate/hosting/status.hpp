@@ -113,7 +113,8 @@ struct host_status {
 
     /// It obeys a catalog, or waits for one. Groups are then created and destroyed through that.
     bool has_catalog = false;
-    /// It began empty, and its catalog has not yet admitted it and restored its replicas.
+    /// It began empty or from a backup, and its catalog has not yet admitted it and restored its
+    /// replicas. Also set while it serves nothing because it has met an earlier catalog.
     bool is_joining = false;
 };
 

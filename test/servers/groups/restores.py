@@ -1,0 +1,175 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Hosts that were restored or wiped serve no second copy of a group, and miss no group."""
+import argparse
+import os
+
+from cluster import Server, expect, until
+from operation import Trial, check, in_parallel, new_trial, put, timed
+from served import await_placement, exits
+
+GROUPS = 8
+ALL = range(1, GROUPS + 1)
+SHARES = {1: "1-5", 2: "8", 3: "6-7"}  # see restoring_host
+
+
+def write(trial: Trial, key: str, *hosts: int) -> None:
+    writes = [(group, key) for group in ALL]
+    in_parallel(trial.cluster.select(hosts), writes, put)
+    trial.writes += writes
+
+
+def prepare(trial: Trial, *listed: int) -> None:
+    """Takes the backups `older` and `backup` on host 4, and gives the hosts their list."""
+    trial.cluster.add_flags("--election-timeout", 500, "--stable-after", 600)
+    trial.servers[4].start().await_open()
+    trial.ctl(f"create {trial.all} on 4", [4])
+    trial.ctl("backup older", [4])
+    write(trial, "saved", 4)
+    trial.ctl("backup backup", [4])
+    trial.servers[4].wipe()
+    trial.cluster.add_flags("--found", trial.cluster.members(*listed), "--create", trial.all)
+
+
+def restore(trial: Trial, number: int, backup: str = "backup") -> Server:
+    server = trial.servers[number]
+    if server.dir.exists():
+        server.wipe()
+    exits(server, f"--restore {trial.root / backup}", 0, "groups restored")
+    return server
+
+
+def start(trial: Trial, *hosts: int) -> None:
+    for server in trial.cluster.select(hosts):
+        server.start().await_open()
+
+
+def kill(trial: Trial, *hosts: int) -> None:
+    for server in trial.cluster.select(hosts):
+        server.kill()
+
+
+def await_text(server: Server, text: str) -> None:
+    until(f"{server} to report '{text}'", lambda: text in str(server.get("/v1/catalog")))
+
+
+def serves(server: Server) -> bool:
+    return server.ask("/ready")[0] == 200 or any(
+        server.ask(f"/v1/groups/{group}/queries/get", {"key": "saved"})[0] == 200 for group in ALL)
+
+
+def expect_whole(trial: Trial) -> None:
+    hosts = trial.cluster.select([1, 2, 3])
+    until("all replicas", lambda: all(
+        s.ask("/ready")[0] == 200 and s.status()["groups"] == GROUPS for s in hosts))
+    await_placement(hosts[0], GROUPS, replicas=3, hosts=3)
+    in_parallel(hosts, trial.writes, check)
+
+
+def missing_share(trial: Trial) -> None:
+    """The founder itself has no share (rule: shares-make-a-whole)."""
+    prepare(trial, 1, 2, 3)
+    restore(trial, 2)
+    restore(trial, 3)
+    start(trial, 1, 2, 3)
+    await_text(trial.servers[1], "no host has reported a replica")
+    trial.ctl(f"create {trial.all}", [1], 0, "created 0 groups")
+    trial.ctl("backup next --wait 3", [1], 1)
+    expect(trial.servers[1].get("/v1/catalog")["groups"]["lost"] == 5, "the lost groups")
+    exits(trial.servers[4], f"--restore {trial.root}/backup --groups {SHARES[1]}", 0, "5 groups")
+    start(trial, 4)
+    await_text(trial.servers[1], "catalog choose")
+    trial.ctl("drop 1", [4], 1, "all copies")
+    trial.ctl(f"catalog choose {SHARES[1]} on 4", [1])
+    in_parallel(trial.cluster.select([4]), trial.writes[:1], check)
+    trial.ctl("drain 4", [1])
+    expect_whole(trial)
+
+
+def start_mix(trial: Trial) -> None:
+    prepare(trial, 1, 2, 3)
+    for number, backup in (1, "backup"), (2, "backup"), (3, "older"):
+        restore(trial, number, backup).start().await_open()
+    await_text(trial.servers[1], "hosts 1 and 3 were restored from different backups")
+    expect(not any(map(serves, trial.cluster.running())), "a host serves its share")
+
+
+def accepted_mix(trial: Trial) -> None:
+    start_mix(trial)
+    trial.ctl("catalog rebuild", [2])
+    trial.writes = [w for w in trial.writes if w[0] not in (6, 7)]
+    expect_whole(trial)
+
+
+def second_restores(trial: Trial) -> None:
+    """Each host starts alone, and then meets the others (rule: restored-copies-wait)."""
+    start_mix(trial)
+    manifest = restore(trial, 3).dir / "manifest"
+    manifest.write_bytes(manifest.read_bytes()[:-1])
+    exits(trial.servers[3], "", 1, "manifest: the file is damaged")
+    restore(trial, 3).start().await_open()
+    expect_whole(trial)
+    for number, share in SHARES.items():
+        others = [n for n in SHARES if n != number]
+        write(trial, f"before {number}", *others)
+        kill(trial, *others)
+        server = restore(trial, number).start().await_open()
+        expect(not serves(server), f"{server} serves old data")
+        start(trial, *others)
+        await_text(server, "catalog choose")
+        trial.ctl(f"catalog choose {share} on {number}", others, 1, "would be deleted")
+        trial.ctl(f"catalog choose {share} on {others[0]}", others)
+        expect_whole(trial)
+
+
+def meet_second_catalog(trial: Trial) -> None:
+    """Host 1 founds a catalog alone, and then meets the others (rule: second-catalogs-yield)."""
+    first = trial.servers[1].start().await_open()
+    until("the second catalog", lambda: first.ask("/ready")[0] == 200)
+    start(trial, 2, 3)
+    await_text(first, "this host serves nothing")
+    until("its replicas to stop", lambda: not serves(first))
+    until("the others to hide it from clients", lambda: not any(
+        link["client_address"] for n in (2, 3) for link in trial.servers[n].status()["links"]
+        if link["id"] == 1))
+    in_parallel(trial.cluster.select([2, 3]), trial.writes, check)
+
+
+def second_catalog(trial: Trial) -> None:
+    prepare(trial, 1)
+    first = restore(trial, 1)
+    start(trial, 1, 2, 3)
+    expect_whole(trial)
+    first.await_log("list at least [23] hosts in --found")
+    write(trial, "later", 1)
+    kill(trial, 1, 2, 3)
+    first.wipe()
+    meet_second_catalog(trial)
+    kill(trial, 1, 2, 3)
+    start(trial, 1)
+    expect(not serves(first) and first.status()["groups"] == GROUPS, "it has forgotten to yield")
+    trial.ctl("catalog rebuild gone 2,3", [1])
+    until("the operator's choice to serve", lambda: serves(first))
+    restore(trial, 1)
+    meet_second_catalog(trial)
+    first.wipe()
+    start(trial, 1)
+    expect_whole(trial)
+
+
+def main() -> None:
+    parts = {p.__name__: p for p in (missing_share, accepted_mix, second_restores, second_catalog)}
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("server", help="the program shard_server")
+    parser.add_argument("quoratectl")
+    parser.add_argument("--only", choices=parts)
+    given = parser.parse_args()
+    os.environ.pop("QUORATE_TOKEN", None)
+    for name in [given.only] if given.only else parts:
+        with new_trial(given.server, given.quoratectl, 4, GROUPS) as trial, timed(name):
+            parts[name](trial)
+
+
+if __name__ == "__main__":
+    main()
