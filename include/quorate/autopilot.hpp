@@ -57,6 +57,8 @@ public:
     /// makes this call with the same list at every start, also a server that is not in the list:
     ///
     /// - A server with data opens it.
+    /// - A restored or recovered server first asks the listed ones, and loads its state only once
+    ///   it may found a cluster (doc/backup_howto.md). If the load fails, the node stops.
     /// - An empty server asks the listed ones for their cluster, and waits to be admitted.
     /// - If all listed servers answer and stay empty for `stable_after`, the voter with the lowest
     ///   ID that is no witness bootstraps the cluster. A majority of those that are no spares

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <quorate/since.hpp>
 #include <quorate/types.hpp>
 #include <string>
 
@@ -43,8 +44,9 @@ struct peer_identity {
     std::string first_members{};  ///< of the cluster that it bootstraps; empty if it does not
     /// The highest level that it knows (membership_report::level); 0: it is of protocol version 2.
     std::uint32_t level_most = 0;
-    announced_addresses announced{};  ///< empty before protocol version 4
-    bool knows_witnesses = true;      ///< false before protocol version 5
+    announced_addresses announced{};      ///< empty before protocol version 4
+    bool knows_witnesses = true;          ///< false before protocol version 5
+    since<2, std::string> affiliation{};  ///< see `local_identity`
 };
 
 }  // namespace quorate::inline v1

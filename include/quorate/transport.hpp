@@ -81,6 +81,10 @@ struct local_identity {
     std::string names{};
     /// Set only in the node's own identity, and valid until the program ends.
     std::vector<codecs::name_place> const* own_names = nullptr;
+    /// `node_options::cluster_name`. It must be the same on both sides, unless one is empty.
+    std::string cluster_name{};
+    /// At most 512 arbitrary bytes, by which servers with an autopilot recognize their cluster.
+    std::string affiliation{};
     friend bool operator==(local_identity const&, local_identity const&) = default;
 };
 

@@ -13,6 +13,7 @@ x-server: &server
     - stock
     - --id=hostname  # stock-0 is node 1
     - --dir=/data/stock
+    - --name=stock  # give each cluster on a network its own name
     - --autopilot
     - --found=1=stock-0:7479,2=stock-1:7479,3=stock-2:7479,4=stock-3:7479/spare
     - --peer=0.0.0.0:7479

@@ -121,6 +121,7 @@ spec:
           args:
             - --id=hostname  # stock-0 is node 1
             - --dir=/data/stock
+            - --name=stock.$(NAMESPACE)  # pods of other namespaces may get this pod's IP address
             - --autopilot
             - "--found=\
               1=stock-0.stock-peers:7479,\

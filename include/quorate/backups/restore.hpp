@@ -15,12 +15,15 @@
 #include <quorate/backups/trial_load.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/reader.hpp>
+#include <quorate/codecs/splitmix64.hpp>
 #include <quorate/codecs/utf8_path.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/driver/affiliation.hpp>
 #include <quorate/driver/lone_survivor.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
+#include <quorate/driver/restore_record.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/store_lane.hpp>
@@ -172,7 +175,31 @@ void stage_restored(restored_node const& r, Log& log) {
     log.save_joined(r.head.base.at.index);
 }
 
-/// Writes the state, and then the log.
+/// Equal for two restores that give the same state at the same place of the log; never 0.
+inline std::uint64_t origin_of(cluster_id old, snapshot_id const& state, log_id restored_at) {
+    std::uint64_t origin = 0;
+    for (std::uint64_t const part :
+         {old.high, old.low, state.at.term.value, state.at.index.value, state.digest.bytes,
+          std::uint64_t{state.digest.checksum}, restored_at.term.value, restored_at.index.value}) {
+        auto seed = origin ^ part;
+        origin = codecs::splitmix64(seed);
+    }
+    return origin | 1U;
+}
+
+/// Records in the directory of the log from which backup it was restored.
+template <class Files>
+failure write_record(Files files, std::string const& directory, restored_node const& r,
+                     snapshot_id const& state, snapshot_head const& from) {
+    driver::record_file<Files> out{std::move(files), directory, driver::restore_file_name};
+    driver::restore_record record;
+    if (auto f = record.read(out, r.self.store); f || !out.is_used()) return f;
+    record = {r.head.cluster, origin_of(from.cluster, state, r.head.base.at),
+              driver::string_of(from.base.configurations.back().payload.view())};
+    return record.write(out);
+}
+
+/// Writes the state, the log and the record.
 template <class Policies, class Source>
 failure write_restored(restored_node const& r, Source& from, std::string const& name,
                        node_options<Policies> const& o, trial_load const& trial,
@@ -191,7 +218,14 @@ failure write_restored(restored_node const& r, Source& from, std::string const& 
     typename Policies::log_store log{o.store};
     if (auto f = log.open({open_mode::create_if_missing, r.self.id, r.self.store}).second) return f;
     stage_restored(r, log);
-    return driver::sync_and_close(log);
+    if (auto f = driver::sync_and_close(log)) return f;
+    // The node reads it with the file policy that `make_type_record` chooses.
+    if constexpr (requires { o.store.files; })
+        return backups::write_record(o.store.files, o.store.directory, r, from.id(), from.head());
+    else if constexpr (requires { o.snapshots.files; })
+        return backups::write_record(o.snapshots.files, o.store.directory, r, from.id(),
+                                     from.head());
+    else return {};
 }
 
 /// What may be in a directory that counts as empty: what a file system has at its top, the lock
@@ -422,12 +456,14 @@ std::pair<restored, failure> restore(state_versions versions, stream& from,
 /// Makes the directory of a node from a backup: the only voter of a new cluster. `Machine` is the
 /// state machine that will load it, `alone` is a quorum system of this node only, and `address` is
 /// where others will dial it. The node is then started by `async_open`, with the same options;
-/// others join, and a change of the membership admits them and chooses the quorum system.
+/// others join, and a change of the membership admits them and chooses the quorum system. With
+/// `autopilot::async_start`, any of the listed nodes may restore the same backup, and the voters
+/// return by themselves (doc/backup_howto.md).
 ///
 /// Either the whole node is there afterwards, or none: its log gets its name last. What a crash
 /// leaves has the name of the directory and `.restoring`, or is `restoring` in a directory that
-/// must stay, such as a mount point. The next try removes it, but asks you to remove `snapshots`
-/// if that was moved up already. The snapshots must be in the directory of the log, the default.
+/// must stay, such as a mount point. The next try removes it, but asks you to remove what
+/// was moved up already. The snapshots must be in the directory of the log, the default.
 ///
 /// Blocks the calling thread. Errors: option_invalid (the directory is not empty or not named,
 /// `witness` is set, or `skip_ahead` is too large), configuration_invalid, store_* (also of the

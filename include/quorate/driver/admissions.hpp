@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <map>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/driver/affiliation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/waiting_news.hpp>
 #include <quorate/failure.hpp>
@@ -57,7 +58,8 @@ public:
         if (!why) note_leader(peer.announced);
         if (std::ranges::find(listed_, id, &first_member::id) == listed_.end()) return "";
         bool const is_refused = why && why.code != errc::node_not_found;
-        auto const before = std::exchange(answers_[id], {why.code, !why && peer.cluster});
+        auto const before =
+            std::exchange(answers_[id], {why.code, !why && peer.cluster, waits_with_data(peer)});
         return is_refused && before.error != why.code ? why.text : "";
     }
     /// What an empty server waits for, to follow "is empty, and". `has_yielded`: it is the server
@@ -71,6 +73,9 @@ public:
                 return "waits for the leader's autopilot to admit it; if this lasts, run "
                        "`quoratectl autopilot` at a member, or recover a lost quorum "
                        "(doc/membership_howto.md)";
+            if (a != answers_.end() && a->second.is_restored)
+                return codecs::concat({"waits for node ", m.id.value,
+                                       ", which has restored data; if this lasts, see its log"});
             if (m.id != self && (a == answers_.end() || a->second.error != errc::ok))
                 missing.add(m.id, m.address);
         }
@@ -110,6 +115,7 @@ private:
     struct answer {
         errc error = errc::ok;
         bool has_cluster = false;
+        bool is_restored = false;
     };
 
     void note_leader(announced_addresses const& a) {

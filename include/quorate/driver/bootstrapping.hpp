@@ -11,6 +11,7 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/driver/affiliation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/lifecycle.hpp>
 #include <quorate/driver/waiting_news.hpp>
@@ -255,6 +256,9 @@ public:
     /// since it was started. Another node with the same list may hear of it late.
     std::string const& text() const { return text_; }
     void end() { text_.clear(); }
+    /// An earlier release takes a restored server for an empty one, but does not bootstrap with a
+    /// server whose list differs.
+    void mark_restored() { text_.insert(0, "restored: "); }
 
     /// A list of one has nobody to ask. So the node listens for so long whether a member of an
     /// older cluster calls it, unless there surely is none. An automatic start also waits for so
@@ -285,6 +289,9 @@ public:
             return {encounter::gives_way,
                     {errc::ok, codecs::concat({name, " belongs to cluster ", to_text(peer.cluster),
                                                ", so this node waits to be admitted"})}};
+        if (plan_.is_automatic && waits_with_data(peer))
+            return {encounter::gives_way,
+                    {errc::ok, name + " has restored data, so this node waits to be admitted"}};
         bool const began = peer.cluster && peer.cluster == cluster_of(peer.who.store);
         bool const goes_first =
             !plan_.is_automatic && (began || (!peer.cluster && peer.who.store < own));

@@ -14,6 +14,7 @@
 #include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/cluster_search.hpp>
 #include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/identity.hpp>
@@ -96,6 +97,8 @@ public:
     /// Nobody can ask this node for anything any more, and it has nothing left to do.
     bool is_over() const { return life_.at() == stage::stopped && calls_.is_abandoned(); }
     bool runs() const { return life_.state() == run_state::running; }
+    /// It was restored, and asks the listed servers before its core starts.
+    bool is_asking() const { return has_list() && life_.at() == stage::asking; }
     /// Why the node does nothing for a caller. Precondition: the node does not run.
     error_code why_not() const {
         assert(!runs());
@@ -143,7 +146,7 @@ public:
         if (options_.witness && r.call == start_call::bootstrap) r.call = start_call::join;
         if (plan.importer && plan.importer != options_.id && r.call == start_call::bootstrap)
             r.call = start_call::join;
-        if (plan.is_automatic) pilot_.get_or_make().admissions.list(plan.members);
+        if (plan.is_automatic) take_list(plan);
         identity_.begin(r.call, std::move(plan), first_level(options_, machine_.traits()));
         show_program();
         advance(event::start);
@@ -208,9 +211,16 @@ public:
         if (!d.sender) return false;
         // Only who has named this cluster is heard in it (rule: bound-by-name; Z76).
         bool const takes_part = stage::running <= life_.at() && d.sender == identity_.cluster();
-        if (!takes_part && life_.at() != stage::unnamed) return false;
+        if (!takes_part && life_.at() != stage::unnamed && !is_asking()) return false;
+        // (rule: servers-join-their-own-list)
+        if (!takes_part && has_list() && d.sender != search_->choice.own().sought) return false;
         if (m.to != identity_.self()) return tell(identity_.misdirected(m)), false;
         if (takes_part) return !initial_ || accepts(d.parcel);
+        if (is_asking()) {
+            identity_.join(d.sender);
+            advance(event::named);
+            return false;
+        }
         if (!may_join(d.sender) || !accepts(d.parcel)) return false;
         // Such a message binds a joiner; a handshake alone binds nothing (rule: bound-by-name).
         // It is heard when that is durable. Others are dropped until then, and come again.
@@ -224,20 +234,26 @@ public:
         // it, and a caller without a cluster is not even dialled (rule: strangers-cost-little).
         if (m.only_asked) return on_question(m.peer);
         if (m.peer.answered_at.empty() && !m.peer.cluster) return;
-        says_.tell(events::peer_met{m.peer});
-        tell(network_.meet(m.peer));
-        pump_.on_met(m.peer);
-        machine_.time().on_peer();
-        if (life_.at() == stage::meeting) meet(&m.peer);
+        bool const counts = !pilot_ || screen(m.peer);
+        // Until its store is bound, the transport also keeps connections with other clusters.
+        if (has_list() && m.peer.cluster && !network_.cluster()) search_->defer(m.peer);
+        else on_connected(m.peer);
+        if (counts && life_.at() == stage::meeting) meet(&m.peer);
     }
     void on(mail::answered& a) {
         if (!looks_for_cluster()) return;
+        if (!a.why) screen(a.peer);
+        if (is_asking()) search_->restored->on_answer(a.id, a.peer, a.why, pump_.now());
         tell(pilot_->admissions.on_answer(a.id, a.peer, a.why));
         if (life_.at() != stage::meeting) return;
         if (a.why) identity_.bootstrapping().lose(a.id);
         else meet(&a.peer);
     }
+    void on(mail::down& d) {
+        if (is_asking()) search_->restored->on_down(d.id);
+    }
     void on(mail::lost& l) {
+        if (has_list() && l.dialled) search_->on_lost(l.id);
         network_.on_lost(l.id, l.dialled);
         if (l.dialled && life_.at() == stage::meeting) identity_.bootstrapping().lose(l.id);
     }
@@ -251,6 +267,14 @@ public:
 
     /// Blocks, where the log is about to be opened. A host chooses the stores of its replicas.
     [[gnu::cold]] void prepare(open_request& request) {
+        if (has_list() && search_->job.reopens) {
+            // If this fails, so does the opening.
+            static_cast<void>(guarded("the log store", [this] {
+                disk_.store().close();
+                return failure{};
+            }));
+            return;
+        }
         if (!is_hosted && identity_.may_bootstrap() && !options_.witness)
             request.fresh =
                 tagged_store(request.fresh, machine_.hosted(), imports(), initial_.get_or_make());
@@ -261,17 +285,21 @@ public:
     [[gnu::cold]] void check_store(disk_answer& a, Record& types) {
         a.unusable = identity_.check_role(a.log.identity, options_.witness);
         if (a.unusable) return;
+        if (has_list() && !read_origin(a, types)) return;
+        auto const given_up = has_list() && search_->job.record.is_discarded(a.log)
+                                  ? search_->job.record.cluster
+                                  : cluster_id{};
         a.unusable = guarded("the file policy", [&] { return types.open(a.log.identity.store); });
         if (a.unusable) return;
-        a.unusable = snapshots_.restore(a.log);
+        a.unusable = snapshots_.restore(a.log, given_up);
         if (auto const& base = snapshots_.anew()) disk_.begin_anew(*base);
         if (a.bad || a.unusable) return;
         // A host starts thousands of replicas, and gives each database a new directory.
         bool const is_examined = !is_hosted || (!a.log.last && machine_.traits().state);
         if (is_examined && !snapshots_.restored_index() && !a.log.base.index)
-            a.unusable = examine_initial_state(machine_.hosted(), a.log,
-                                               {imports(), options_.replace_data, is_hosted},
-                                               initial_.get_or_make());
+            a.unusable = examine_initial_state(
+                machine_.hosted(), a.log, {imports(), options_.replace_data || given_up, is_hosted},
+                initial_.get_or_make());
         else initial_.reset();
         // Commands that need not be applied again are checked only if there is no record.
         auto const applied = std::max(a.log.base.index, snapshots_.restored_index());
@@ -285,6 +313,8 @@ public:
     [[gnu::cold]] void on_opened(disk_answer a) {
         if (!is_open()) return advance(a.bad ? event::not_opened : event::opened_in_vain);
         if (a.bad) return advance(event::not_opened, std::move(a.bad));
+        if (has_list()) search_->on_opened(a.log.identity);
+        if (has_list() && search_->job.found != offline_data::none) return begin_asking(a.log);
         auto const opened = identity_.read(a.log);
         auto from = identity_.restore(a.log, a.unusable);
         if (auto const bad = std::move(scan_failure_); bad && !a.unusable) a.unusable = *bad;
@@ -294,6 +324,9 @@ public:
         log_past past{.era = {}, .payload_bytes = snapshots_.payload_bytes()};
         for (auto const& c : from.configurations)
             if (c.at.index <= from.applied()) past.era = c.value.era;
+        if (has_list())
+            for (auto const& c : from.configurations)
+                search_->follow(c.value, &from.configurations.front().value, from.self);
         machine_.start_at(from.applied(), past);
         machine_.time().start(options_.core, from.last, pump_.now());
         pump_.start(std::move(from), options_.entropy());
@@ -316,6 +349,23 @@ public:
     }
     void on_closed() { advance(event::closed); }
 
+    /// True if the disk must run `save_origin`; `end_saving_origin` follows. A restored server that
+    /// joins needs its old record until it has the leader's snapshot.
+    bool begin_saving_origin() {
+        return has_list() && runs() && pump_.works() && pump_.raft()->configuration() &&
+               disk_.call() == disk_call::none && search_->begin_saving();
+    }
+    /// Blocks.
+    template <class Record>
+    [[gnu::cold]] void save_origin([[maybe_unused]] Record& types) {
+        if constexpr (requires { types.restore_file(); }) {
+            auto& job = search_->job;
+            job.has_failed = static_cast<bool>(
+                guarded("the file policy", [&] { return job.record.write(types.restore_file()); }));
+        }
+    }
+    void end_saving_origin() { search_->end_saving(); }
+
     // ---- in each batch
 
     /// Before anything is sent by it: a member that has moved must not be asked at its old address.
@@ -327,6 +377,10 @@ public:
         auto const* c = pump_.take_configuration_changed() ? raft.configuration() : nullptr;
         if (!c) return;
         network_.follow(*c, raft.configuration_id());
+        if (has_list()) {
+            auto const* const before = raft.state().log.configuration_before();
+            search_->follow(*c, before ? &before->value : nullptr, raft.self());
+        }
         note_level(options_, machine_.traits(), c->era.level);
         introduce();
         says_.show(*c, raft.configuration_id());
@@ -394,6 +448,7 @@ private:
         duration stable_after{};
         instant next_redial{};
         driver::admissions admissions{};
+        declining_stores declining{};
     };
 
     [[gnu::cold]] void tick() {
@@ -405,7 +460,14 @@ private:
         for (first_member const& m : pilot_->admissions.listed()) t.listed.push_back(m.id);
         t.applicants = pilot_->admissions.applicants_since(now - pilot_->stable_after);
         if (runs() && pilot_->next_redial <= now) redial_stale_connections(t.applicants);
+        t.declining = pilot_->declining.all();
+        if (has_list() && !search_->former_configuration().empty()) {
+            t.former_configuration = search_->former_configuration();
+            t.listed_system = search_->listed_system;
+        }
         complete(pilot_->op, error_code{}, std::move(t));
+        if (has_list()) search_->next_round();
+        if (is_asking()) found_or_wait();
     }
     /// A hung process keeps its connections, even when its name has moved to a new server.
     [[gnu::cold]] void redial_stale_connections(std::vector<applicant> const& applicants) {
@@ -432,6 +494,7 @@ private:
     }
     bool looks_for_cluster() const {
         if (!pilot_ || !is_open() || !network_.is_open()) return false;
+        if (!pump_.raft()) return is_asking();
         auto const& raft = *pump_.raft();
         return !raft.leader() || !raft.configuration() || raft.is_removed();
     }
@@ -440,9 +503,17 @@ private:
         return life_.at() == stage::unnamed &&
                identity_.bootstrapping().plan().founder() == options_.id;
     }
-    [[gnu::cold]] void on_question(peer_identity const& peer) {
-        if (pilot_) pilot_->admissions.on_question(peer, pump_.now());
-        if (pilot_ && peer.cluster && life_.at() == stage::meeting) meet(&peer);
+    [[gnu::cold]] void on_question(peer_identity& peer) {
+        if (!pilot_ || !screen(peer)) return;
+        pilot_->admissions.on_question(peer, pump_.now());
+        if (is_asking() && peer.cluster) search_->restored->on_caller(peer, pump_.now());
+        if (life_.at() == stage::meeting && (peer.cluster || waits_with_data(peer))) meet(&peer);
+    }
+    void on_connected(peer_identity const& peer) {
+        says_.tell(events::peer_met{peer});
+        tell(network_.meet(peer));
+        pump_.on_met(peer);
+        if (pump_.raft()) machine_.time().on_peer();
     }
     void show_program() {
         auto const zones = identity_.wants_zones() ? levels::with_zones : 0U;
@@ -482,6 +553,104 @@ private:
         if (!bad) return true;
         pump_.fail(std::move(bad));
         return false;
+    }
+
+    // ---- which cluster a server with a list belongs to
+
+    bool has_list() const { return !is_hosted && search_; }
+    [[gnu::cold]] void take_list(bootstrap_plan<quorum> const& plan) {
+        pilot_.get_or_make().admissions.list(plan.members);
+        if (is_hosted) return;
+        auto& search = search_.get_or_make();
+        search.choice.begin(plan.members, options_.id);
+        search.job.may_ask = 1 < plan.members.size() || !plan.find(options_.id);
+        writer system;
+        quorums::encode_quorum(system, plan.quorum);
+        search.listed_system = string_of(system.view());
+    }
+    /// Learns from a handshake, and removes a leader from it that this node must not ask. False if
+    /// the peer and this node are not meant for one cluster (rule: servers-join-their-own-list).
+    [[gnu::cold]] bool screen(peer_identity& peer) {
+        if (is_hosted) return true;
+        auto const cluster = identity_.cluster();
+        if (!has_list()) return !cluster || !pilot_->declining.note(peer, cluster, {});
+        auto& choice = search_->choice;
+        auto const before = encoded(choice.own());
+        bool counts = true;
+        if (cluster) {
+            if (peer.cluster == cluster)
+                search_->learn_origin(cluster, affiliation_of(peer).origin);
+            counts = !pilot_->declining.note(peer, cluster, choice.own());
+        } else {
+            auto const found = choice.meet(peer);
+            if (found != kinship::own) tell(choice.take_warning(peer));
+            if (peer.cluster != choice.own().sought) peer.announced.leader_address.clear();
+            counts = found != kinship::foreign;
+        }
+        if (encoded(choice.own()) != before) introduce();
+        return counts;
+    }
+    [[gnu::cold]] void bind_network() {
+        auto const cluster = identity_.cluster();
+        network_.bind_cluster(cluster);
+        if (!has_list()) return;
+        if (cluster == search_->choice.own().sought)
+            search_->learn_origin(cluster, search_->choice.sought_origin());
+        for (auto const& peer : search_->take_deferred())
+            if (peer.cluster == cluster) on_connected(peer);
+    }
+
+    // ---- a restored server (rule: restored-servers-ask-first)
+
+    /// Blocks. False if the opening ends here: it has failed, or the node must ask first.
+    template <class Record>
+    [[gnu::cold]] bool read_origin(disk_answer& a, [[maybe_unused]] Record& types) {
+        auto& job = search_->job;
+        job.found = offline_data::none;
+        if (job.reopens) return true;
+        if constexpr (requires { types.restore_file(); })
+            a.unusable = guarded("the file policy", [&] {
+                return job.record.read(types.restore_file(), a.log.identity.store);
+            });
+        if (a.unusable) return false;
+        if (job.may_ask)
+            job.found = offline_data_of(a.log, job.record,
+                                        is_unstarted<quorum>(a.log, Policies::terms::name));
+        return job.found == offline_data::none;
+    }
+    [[gnu::cold]] void begin_asking(recovered_log const& log) {
+        auto const& listed = pilot_->admissions.listed();
+        identity_.read_restored(log);
+        search_->restored_cluster = log.identity.cluster;
+        search_->restored.get_or_make(search_->job.found, search_->choice.own().origin, listed,
+                                      options_.id, pump_.now(), patience());
+        advance(event::opened_to_ask);
+        // Only a connection, and no question, shows that a server is down.
+        for (first_member const& m : listed)
+            if (m.id != options_.id && !pump_.bad()) network_.dial(m.id, m.address);
+    }
+    [[gnu::cold]] void found_or_wait() {
+        auto const obstacle = search_->restored->obstacle(pump_.now());
+        if (obstacle.empty()) {
+            identity_.join(search_->restored_cluster);
+            return advance(event::may_found);
+        }
+        auto text = "this server does not serve its restored data, because " + obstacle;
+        if (search_->is_news(text)) tell(std::move(text));
+        else says_.board().set(&node_status::text, std::move(text));
+    }
+    /// The binding comes last, so the restored configuration never counts in the other cluster.
+    [[gnu::cold]] void discard_log() {
+        inform("joining a cluster that was restored from the same backup");
+        disk_.store().reset_to(log_base{});
+        disk_.store().save_joined(log_index{});
+        disk_.bind_cluster(identity_.cluster());
+    }
+    [[gnu::cold]] void reopen_store() {
+        search_->restored.reset();
+        search_->job.reopens = true;
+        bind_network();
+        open_store();
     }
 
     // ---- data that the machine has before the log (rule: initial-states-agree)
@@ -554,12 +723,14 @@ private:
     [[gnu::cold]] void obey(action a) {
         switch (a) {
             case action::nothing: return;
-            case action::open_store: {
-                auto request = identity_.request(options_, says_.board().opening());
-                // A durable machine has applied most of the log, so few commands need decoding.
-                if (!machine_.traits().is_durable) preview_.attach(request, machine_.traits());
-                return disk_.want_open(request);
-            }
+            case action::open_store: return open_store();
+            case action::discard_log:
+                if constexpr (!is_hosted) discard_log();
+                return;
+            case action::reopen_store:
+                if constexpr (!is_hosted) reopen_store();
+                return;
+            case action::resume: introduce(); return inform(identity_.take_report().text);
             case action::bind_store:
                 // A host may restart a member as a bootstrapping node during this sync. That node
                 // must see that it comes second (rule: one-first-configuration).
@@ -589,10 +760,14 @@ private:
         }
     }
 
+    [[gnu::cold]] void open_store() {
+        auto request = identity_.request(options_, says_.board().opening());
+        // A durable machine has applied most of the log, so few commands need decoding.
+        if (!machine_.traits().is_durable) preview_.attach(request, machine_.traits());
+        disk_.want_open(request);
+    }
     [[gnu::cold]] void listen() {
-        auto const& raft = *pump_.raft();
-        auto bad = network_.listen(link_.strand(), options_.transport,
-                                   identity_.introduce(raft, machine_.traits()),
+        auto bad = network_.listen(link_.strand(), options_.transport, introduction(),
                                    std::move(options_.addresses));
         if (!bad) bad = identity_.listens_at(network_.local_address());
         if (bad) return pump_.fail(std::move(bad));
@@ -603,7 +778,7 @@ private:
         if (life_.at() == stage::meeting) look_for_members();
     }
     [[gnu::cold]] void take_part() {
-        network_.bind_cluster(identity_.cluster());
+        bind_network();
         inform("joined cluster " + to_text(identity_.cluster()));
         // A node without a configuration has no use for a forwarded write or a chunk.
         auto const p = network_.take_kept();
@@ -614,15 +789,25 @@ private:
         own.*which = std::move(text);
         if (own.version.empty()) own.version = announcements::default_version;
     }
-    void introduce() { network_.introduce(identity_.introduce(*pump_.raft(), machine_.traits())); }
+    local_identity introduction() const {
+        auto self = identity_.introduce(pump_.raft(), machine_.traits());
+        self.cluster_name = options_.cluster_name;
+        if (has_list()) self.affiliation = encoded(search_->choice.own());
+        return self;
+    }
+    void introduce() { network_.introduce(introduction()); }
+    /// How long this node listens for an existing cluster before it begins a new one.
+    duration patience() const {
+        bool const asks = identity_.bootstrapping().plan().is_automatic && pilot_;
+        return std::max(3 * redial_pause_max(options_.transport),
+                        asks ? pilot_->stable_after : duration{});
+    }
     /// While this node bootstraps (rule: one-first-configuration).
     [[gnu::cold]] void look_for_members() {
         auto& attempt = identity_.bootstrapping();
         // An automatic start asks at each tick instead of dialling.
         bool const asks = attempt.plan().is_automatic;
-        auto patience = 3 * redial_pause_max(options_.transport);
-        if (asks && pilot_) patience = std::max(patience, pilot_->stable_after);
-        attempt.listen(pump_.now(), patience, options_.nobody_else);
+        attempt.listen(pump_.now(), patience(), options_.nobody_else);
         for (auto const& m : attempt.plan().members)
             if (m.id != identity_.self().id && !asks) network_.dial(m.id, m.address);
         meet();
@@ -719,6 +904,7 @@ private:
     core::on_demand<initial_state> initial_;  ///< from the opening until the log has an entry
     waiting_news waiting_;
     core::on_demand<pilot_state> pilot_;
+    core::on_demand<cluster_search> search_;  ///< from an automatic start on
 };
 
 }  // namespace quorate::inline v1::driver

@@ -117,6 +117,14 @@ public:
         return decision.on;
     }
 
+    /// In place of `read`, for a restored node that has yet to find its cluster.
+    void read_restored(recovered_log const& log) {
+        report_.get_or_make().text = "opened: this store was restored or recovered";
+        self_ = {log.identity.node, log.identity.store};
+        start_ = log.start;
+        bootstrapping_->mark_restored();
+    }
+
     /// What the core begins with. `bad` says which configuration in the log does not decode, or
     /// that this program is too old for the log (rule: types-agree).
     core::start_state<quorum> restore(recovered_log& log, failure& bad) {
@@ -150,10 +158,10 @@ public:
         return announced_ && (announced_->autopilot || !announced_->zone.empty());
     }
 
-    /// What it says in handshakes.
+    /// What it says in handshakes. `raft` is null until the core has started.
     template <class Raft>
-    local_identity introduce(Raft const& raft, machine_traits const& machine) const {
-        auto const* c = raft.configuration();
+    local_identity introduce(Raft const* raft, machine_traits const& machine) const {
+        auto const* c = raft ? raft->configuration() : nullptr;
         auto commands = machine.commands;
         commands.level = machine.level_known();
         // Another node may write the first configuration, with what all first members announce.
@@ -167,7 +175,7 @@ public:
                 .terms = std::string{Rules::terms::name},
                 .quorum = std::string{quorum::name},
                 .quorum_kinds = c ? quorum_kinds(*c) : std::vector<std::string>{},
-                .configuration = raft.configuration_id(),
+                .configuration = raft ? raft->configuration_id() : log_id{},
                 .address = address_,
                 .first_members = bootstrapping_ ? bootstrapping_->text() : first_members_,
                 .level = c ? c->era.level : 0,

@@ -21,6 +21,9 @@ enum class stage : std::uint8_t {
     importing,      ///< then it may save its machine as that cluster's first snapshot
     unnamed,        ///< a joiner listens until a cluster names it
     joining,        ///< a cluster has named it, and its store is being bound to that cluster
+    asking,      ///< a restored node asks the listed servers; its core and machine have not started
+    discarding,  ///< a cluster of the same backup has named it, and its log is being emptied
+    reopening,   ///< it knows its cluster, and opens the store as a member
     running,
     handing_over,  ///< a leader that must end waits until another node leads
     closing,       ///< all operations have ended, and the store is being closed
@@ -29,6 +32,7 @@ enum class stage : std::uint8_t {
 
 enum class event : std::uint8_t {
     start,                ///< one of the three starts was called
+    opened_to_ask,        ///< the store is open, and is as a restore or a recovery has left it
     opened_as_member,     ///< the store is open and belongs to a cluster
     opened_to_bootstrap,  ///< it is open and empty, and this node shall begin a cluster
     opened_to_join,       ///< it is open and belongs to no cluster
@@ -40,6 +44,7 @@ enum class event : std::uint8_t {
     imported,             ///< the first snapshot is durable
     gives_way,            ///< another node bootstraps the same cluster, and goes first
     met_all,              ///< the stores of all first members are known
+    may_found,            ///< no listed server keeps a restored node from founding its cluster
     must_end_as_leader,   ///< `async_stop` was called, and this node leads
     must_end,             ///< `async_stop`, a failure, or the handle is gone
     handed_over,          ///< another node leads, or none was found that could
@@ -56,6 +61,9 @@ enum class action : std::uint8_t {
     save_import,          ///< the first snapshot, which has that configuration
     adopt_import,         ///< the log begins after that snapshot
     take_part,            ///< in the cluster that the store is bound to now
+    discard_log,          ///< and bind the store to the cluster that has named it
+    reopen_store,
+    resume,  ///< as a member that already listens
     hand_over,
     end_operations,  ///< all that callers wait for, and all connections
     close_store,
@@ -82,6 +90,7 @@ inline constexpr transition transitions[] = {
     {opening, opened_as_member, running, {listen}},
     {opening, opened_to_bootstrap, meeting, {listen}},
     {opening, opened_to_join, unnamed, {listen}},
+    {opening, opened_to_ask, asking, {listen}},
     {opening, opened_in_vain, closing, {end_operations, close_store}},
     {opening, not_opened, stopped, {end_operations, report_end}},
     {opening, must_end, closing, {end_operations}},  // closed as soon as it is open
@@ -99,6 +108,16 @@ inline constexpr transition transitions[] = {
     {unnamed, must_end, closing, {end_operations, close_store}},
     {joining, bound, running, {take_part}},
     {joining, must_end, closing, {end_operations, close_store}},
+
+    {asking, may_found, reopening, {reopen_store}},
+    {asking, named, discarding, {discard_log}},
+    {asking, must_end, closing, {end_operations, close_store}},
+    {discarding, bound, reopening, {reopen_store}},
+    {discarding, must_end, closing, {end_operations, close_store}},
+    {reopening, opened_as_member, running, {resume}},
+    {reopening, opened_in_vain, closing, {end_operations, close_store}},
+    {reopening, not_opened, stopped, {end_operations, report_end}},
+    {reopening, must_end, closing, {end_operations, close_store}},
 
     {running, must_end_as_leader, handing_over, {hand_over}},
     {running, must_end, closing, {end_operations, close_store}},
@@ -137,6 +156,9 @@ public:
             case stage::bootstrapping:
             case stage::importing:
             case stage::unnamed:
+            case stage::asking:
+            case stage::discarding:
+            case stage::reopening:
             case stage::joining: return run_state::waiting;
             case stage::running:
             case stage::handing_over: return run_state::running;

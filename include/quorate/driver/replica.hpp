@@ -204,6 +204,7 @@ public:
     /// When `on_timer` is due; instant::max() if never.
     instant deadline() const {
         if (!is_open()) return is_suspended_ ? abandons_turn_at_ : instant::max();
+        if (conductor_.is_asking()) return conductor_.deadline();
         if (!pump_.raft()) return says_.opening_due(pump_.now());
         return std::min({pump_.deadline(), waiters_.deadline(), admin_.deadline(),
                          snapshots_.deadline(), conductor_.deadline(), space_deadline()});
@@ -224,6 +225,7 @@ public:
     }
     void on_timer() {
         if (!is_open()) return;
+        if (conductor_.is_asking()) return conductor_.on_timer();
         if (!pump_.raft()) return says_.tell_opening();
         if (pump_.works()) pump_.on_timer(waiters_.on_timer(pump_));
         admin_.expire();
@@ -288,7 +290,7 @@ private:
     using record_type = decltype(make_type_record<Policies>(std::declval<node_options<Policies>&>(),
                                                             std::declval<machine_traits const&>()));
     /// What the job of the disk lane is doing.
-    enum class disk_use : std::uint8_t { none, log, types, space };
+    enum class disk_use : std::uint8_t { none, log, types, origin, space };
     static constexpr bool measures_disk = log_stores::measuring_log<store_type>;
     struct measured_space {
         explicit measured_space(std::uint64_t reserve_bytes) : watch{reserve_bytes} {}
@@ -344,7 +346,10 @@ private:
     }
     void on_letter(mail::met& m) { conductor_.on(m); }
     void on_letter(mail::refused& r) { conductor_.on(r); }
-    void on_letter(mail::down& d) { pump_.on_down(d.id); }
+    void on_letter(mail::down& d) {
+        pump_.on_down(d.id);
+        conductor_.on(d);
+    }
     void on_letter(mail::lost& l) {
         says_.tell(events::peer_lost{l.id});
         if (pump_.works()) {
@@ -498,6 +503,7 @@ private:
         if (conductor_.is_closing() && (machine_.is_busy() || snapshots_.is_busy())) return false;
         if (disk_use_ != disk_use::none) return false;
         if (must_record_types()) disk_use_ = disk_use::types;
+        else if (conductor_.begin_saving_origin()) disk_use_ = disk_use::origin;
         else if (begin_measuring()) disk_use_ = disk_use::space;
         else if (disk_.begin(static_cast<bool>(pump_.bad()), pump_.now()))
             disk_use_ = disk_use::log;
@@ -506,6 +512,7 @@ private:
     /// Blocks.
     void run_disk() {
         if (disk_use_ == disk_use::space) return measure();
+        if (disk_use_ == disk_use::origin) return conductor_.save_origin(types_);
         if (disk_use_ == disk_use::types) {
             if (auto bad = guarded("the file policy", [&] { return types_.write(); }))
                 types_failure_.get_or_make(std::move(bad));
@@ -520,6 +527,7 @@ private:
     void end_disk() {
         auto const done = std::exchange(disk_use_, disk_use::none);
         if (done == disk_use::types) return end_types();
+        if (done == disk_use::origin) return conductor_.end_saving_origin();
         if (done == disk_use::space) return end_measuring();
         bool const was_short = disk_.is_short();
         if (disk_.put_off(pump_.now())) {

@@ -62,6 +62,8 @@ struct type_kind {
     std::string (*text)(std::uint32_t alternative) = nullptr;
 };
 
+inline constexpr std::string_view restore_file_name = "restored_from";
+
 /// One file of the record. Both functions block.
 template <class Files>
 class record_file {
@@ -244,7 +246,11 @@ public:
           results_{files,
                    machine.stored_result_text ? directory : std::string{},
                    {true, machine.results.upto, machine.stored_result_text}},
-          names_{files, machine.outlines ? directory : std::string{}} {}
+          names_{files, machine.outlines ? directory : std::string{}},
+          restore_file_{files, directory, restore_file_name} {}
+
+    /// The file of the `restore_record`, which has the same directory and format.
+    record_file<Files>& restore_file() { return restore_file_; }
 
     /// Fails with wrong_policies if a recorded type differs from this program's.
     [[gnu::cold]] failure open(incarnation store) {
@@ -293,6 +299,7 @@ private:
     type_file<Files> commands_;
     type_file<Files> results_;
     name_file<Files> names_;
+    record_file<Files> restore_file_;
     bool lacks_names_ = false;  ///< their file is missing, or has other names
 };
 

@@ -29,7 +29,7 @@ enum class autopilot_action : std::uint8_t {
     readmit,      ///< a member's new disk replaces its old one
     replace,      ///< a spare takes a dead voter's place
     store_zones,  ///< the cluster stores the zones that members announce
-    admit,        ///< a new server becomes a spare
+    admit,        ///< a new server becomes a spare, or the voters return after a restore
     spread,       ///< a spare takes a working voter's place, so that more zones may fail,
                   ///< or because the vote was lent
     remove,       ///< a silent spare leaves the cluster

@@ -144,6 +144,10 @@ struct node_options {
     /// snapshot then exists only while a member or a backup needs it. States are not compared, and
     /// a node that loses its database must be replaced. With another machine: option_invalid.
     bool snapshots_on_demand = false;
+    /// Nodes with different names refuse each other, so that a server that gets a reused address
+    /// cannot join the wrong cluster. At most 127 bytes. An empty name matches any, so a running
+    /// cluster can adopt a name, or drop it, in a rolling restart. It is not stored.
+    std::string cluster_name{};
 };
 
 /// A failure (option_invalid) that names the option which is out of its bounds, or success. The
@@ -153,6 +157,8 @@ failure validate(node_options<Policies> const& o) {
     if (auto f = option_checks::validate_limits(o.id, o)) return f;
     if (o.snapshot_receivers_max == 0)
         return {errc::option_invalid, "snapshot_receivers_max: must be positive"};
+    if (127 < o.cluster_name.size())
+        return {errc::option_invalid, "cluster_name: must have at most 127 bytes"};
     return announcements::validate("client_address", o.client_address);
 }
 

@@ -13,7 +13,7 @@
 
 namespace quorate::inline v1::piloting {
 
-/// A membership change. The quorum system stays the same, except for `seats`.
+/// A membership change. The quorum system stays the same, except for `seats` or `system`.
 struct change {
     autopilot_action action{};
     std::string reason{};                  ///< one line: what it does, and why
@@ -21,6 +21,7 @@ struct change {
     std::vector<renaming> seats{};
     std::vector<node_id> relies_on{};  ///< if it fails, these servers are not tried for a while
     std::vector<membership::lent_vote> lent_votes{};  ///< all of them afterwards, if seats move
+    std::string system{};                             ///< see `voter_set::encoded`
 
     /// Precondition: the ID is a member's.
     wanted_member& member(node_id id) {

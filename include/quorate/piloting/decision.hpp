@@ -11,6 +11,7 @@
 #include <quorate/piloting/change.hpp>
 #include <quorate/piloting/options.hpp>
 #include <quorate/piloting/reasons.hpp>
+#include <quorate/piloting/returning_voters.hpp>
 #include <quorate/piloting/seat_search.hpp>
 #include <quorate/piloting/seating.hpp>
 #include <quorate/piloting/situation.hpp>
@@ -163,6 +164,9 @@ inline std::optional<change> decide(situation const& s, autopilot_options const&
     if (readmission) return readmission;
     if (auto c = store_zones(s)) return c;
     if (auto c = admit(s, o)) return c;
+    if (auto const* const owed = owed_voters(s))
+        if (auto c = return_voters(s, o, *owed, begin_change(s, autopilot_action::admit, "")))
+            return c;
     return moved ? moved : remove_spare(s, o);
 }
 

@@ -57,6 +57,9 @@ public:
         for (auto& [id, r] : retries_) r.left -= passed;
         std::erase_if(retries_, [&](auto const& r) { return r.second.left < -o.dead_after; });
         auto const& listed = seen.tick.listed;
+        s.listed = listed;
+        s.listed_voters = seen.listed_voters;
+        s.former_voters = seen.former_voters;
         for (server& each : s.servers) {
             each.is_listed = listed.empty() || std::ranges::find(listed, each.id) != listed.end();
             auto const r = retries_.find(each.id);

@@ -57,6 +57,7 @@ node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine) 
                 c.members,
                 c.seats.empty() ? system : quorate::renamed(system, c.seats).value_or(system), at};
             wanted.lent_votes = c.lent_votes;
+            if (auto other = decoded_system<quorum>(c.system)) wanted.quorum = std::move(*other);
             driver::initiate_request<engine_type, requests::change<quorum>>{engine}(
                 [done = std::move(done)](error_code ec, change_report const& report) {
                     // All errors of a node are of its own category.

@@ -29,6 +29,8 @@ struct observation {
     log_index commit{};  ///< at the time of `members`
     bool is_exposed = false;
     std::optional<any_quorum> deciding{};  ///< see `situation`
+    voter_set listed_voters{};             ///< see `situation`
+    voter_set former_voters{};
 };
 
 template <class Quorum>
@@ -47,17 +49,24 @@ template <class Quorum>
 observation observation_of(membership_report<Quorum> r, driver::autopilot_tick tick,
                            node_status status) {
     auto const& c = r.configuration;
-    return {std::move(tick),
-            std::move(status),
-            view_of(c.current.quorum),
-            std::move(r.members),
-            r.at,
-            c.target || !r.committed,
-            c.current.autopilot_paused,
-            c.current.lent_votes(),
-            r.commit,
-            r.exposed_for.has_value(),
-            deciding_voters(c)};
+    observation seen{std::move(tick),
+                     std::move(status),
+                     view_of(c.current.quorum),
+                     std::move(r.members),
+                     r.at,
+                     c.target || !r.committed,
+                     c.current.autopilot_paused,
+                     c.current.lent_votes(),
+                     r.commit,
+                     r.exposed_for.has_value(),
+                     deciding_voters(c)};
+    // A store that would not join is no new disk (rule: servers-join-their-own-list).
+    for (member_report& m : seen.members)
+        for (member_id const who : seen.tick.declining)
+            if (m.other_store == who.store) m.other_store.reset();
+    seen.listed_voters = piloting::voter_set_of(decoded_system<Quorum>(seen.tick.listed_system));
+    seen.former_voters = voter_set_in<Quorum>(seen.tick.former_configuration);
+    return seen;
 }
 
 }  // namespace quorate::inline v1::piloting

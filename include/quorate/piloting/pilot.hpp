@@ -186,7 +186,7 @@ private:
     /// Also writes the notes of the voters that it cannot help.
     troubles find_troubles(situation const& s, bool has_plan) {
         if (auto why = why_blocked(s); !why.empty()) return {std::move(why), "", true};
-        troubles found;
+        troubles found{.awaited = awaited_voters_text(s)};
         for (prospect p : prospects_of(s, options_)) {
             if (p.successor && has_plan) continue;
             if (p.successor && p.successor->health != server_health::working) {

@@ -11,6 +11,7 @@
 #include <optional>
 #include <quorate/membership/placement.hpp>
 #include <quorate/node/autopilot_status.hpp>
+#include <quorate/piloting/voter_set.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/from_tree.hpp>
 #include <quorate/quorums/renaming.hpp>
@@ -95,6 +96,10 @@ struct situation {
     bool is_exposed = false;
     /// The filled votes of both halves, if `quorum` does not decide alone or has unfilled ones.
     std::optional<any_quorum> deciding{};
+    std::vector<node_id> listed{};
+    // Set only until the voters have returned after a restore.
+    voter_set listed_voters{};
+    voter_set former_voters{};  ///< of the backup
 
     /// Null if the ID is no member's.
     server const* member(node_id id) const {

@@ -62,6 +62,7 @@ inline local_identity with_announcements(local_identity who, std::uint64_t numbe
     auto const port = ":" + std::to_string(number);
     who.start = {40 + who.self.id.value};
     who.first_members = "1=first" + port;
+    who.affiliation = std::string(1, '\0') + port;
     who.announced = {"client" + port, "admin" + port, "version" + port, "zone" + port, true,
                      {number},        "leader" + port};
     return with_commands(std::move(who), 2, 1);

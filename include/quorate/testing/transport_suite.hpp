@@ -569,6 +569,7 @@ private:
         field(got.level_most == sent.commands.level, "level_most");
         field(got.announced == sent.announced, "announced");
         field(got.knows_witnesses == sent.knows_witnesses, "knows_witnesses");
+        field(*got.affiliation == sent.affiliation, "affiliation");
     }
     void compare_answer(probe& asker, probe const& asked, local_identity const& sent,
                         std::string const& call) {

@@ -42,7 +42,8 @@ inline peer_identity to_peer(local_identity const& who, std::string answered_at 
         {printable(who.announced.client), printable(who.announced.admin),
          printable(who.announced.version), printable(who.announced.zone), who.announced.autopilot,
          who.announced.leader, printable(who.announced.leader_address)},
-        who.knows_witnesses};
+        who.knows_witnesses,
+        who.affiliation};
 }
 
 /// Which node somebody says to be, or whom a dialler wants to reach.
@@ -182,6 +183,12 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
         return {errc::wrong_cluster, both +
                                          ": the hosts have different cluster names; give both the "
                                          "same name, or check the address"};
+    if (auto const& name = other.sender.cluster_name;
+        !name.empty() && !self.cluster_name.empty() && name != self.cluster_name)
+        return {errc::wrong_cluster,
+                codecs::concat({both, ": their clusters have different names, \"", printable(name),
+                                "\" and \"", self.cluster_name,
+                                "\"; give both the same name, or check the address"})};
     if (other.sender.cluster && self.cluster && other.sender.cluster != self.cluster)
         return {errc::wrong_cluster,
                 codecs::concat({them, " belongs to cluster ", to_text(other.sender.cluster),

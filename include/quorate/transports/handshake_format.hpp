@@ -46,6 +46,8 @@ inline constexpr std::size_t quorum_kinds_max = 2;
 inline constexpr std::size_t peer_address_size_max = 255;
 inline constexpr std::size_t refusal_size_max = 1024;
 inline constexpr std::size_t first_members_size_max = 1023;
+inline constexpr std::size_t cluster_name_size_max = 127;
+inline constexpr std::size_t affiliation_size_max = 512;
 
 struct version_range {
     std::uint32_t least = protocol_version_least;
@@ -122,14 +124,32 @@ enum class handshake_kind : std::uint8_t {
     out.text(std::string_view{a.leader_address}.substr(0, peer_address_size_max));
     if (h.versions.most < 6) return;
     constexpr auto unit = codecs::name_place_bytes;
-    auto const room = handshake_payload_max - std::min(handshake_payload_max, out.size() + 4);
+    auto const name = std::string_view{h.sender.cluster_name}.substr(0, cluster_name_size_max);
+    auto const affiliation = std::string_view{h.sender.affiliation}.substr(0, affiliation_size_max);
+    auto const rest = name.size() + affiliation.size();
+    auto const used = out.size() + 4 + (rest == 0 ? 0 : 8 + rest);
+    auto const room = handshake_payload_max - std::min(handshake_payload_max, used);
     out.text(std::string_view{h.sender.names}.substr(0, room / unit * unit));
+    if (rest == 0) return;
+    out.text(name);
+    out.text(affiliation);
 }
 
 inline std::string read_text(reader& in, std::size_t size_max) {
     auto const text = in.text();
     if (text.size() > size_max) in.fail();
     return std::string{in.ok() ? text : std::string_view{}};
+}
+
+/// Reads nothing unless a cluster's name or an affiliation follows.
+inline void read_belonging(reader& in, local_identity& sender) {
+    reader rest = in;
+    auto name = read_text(rest, cluster_name_size_max);
+    auto affiliation = read_text(rest, affiliation_size_max);
+    if (!rest.ok() || (name.empty() && affiliation.empty())) return;
+    sender.cluster_name = std::move(name);
+    sender.affiliation = std::move(affiliation);
+    in = rest;
 }
 
 [[gnu::cold]] inline hello read_hello(reader& in) {
@@ -178,6 +198,7 @@ inline std::string read_text(reader& in, std::size_t size_max) {
     h.sender.knows_state_types = 6 <= h.versions.most;
     if (6 <= h.versions.most) h.sender.names = read_text(in, handshake_payload_max);
     if (h.sender.names.size() % codecs::name_place_bytes != 0) in.fail();
+    if (6 <= h.versions.most) read_belonging(in, h.sender);
     // A later version may say more behind this. An older one can accept or refuse without knowing
     // what that is.
     if (h.versions.most <= protocol_version && in.remaining() != 0) in.fail();

@@ -31,7 +31,8 @@ namespace wire {
 /// 3 has `forward_reply::at`, `timeout_now::given_up`, `heartbeat_reply::state`, and errors of
 /// which the reader need not know the number; 4 has the announced addresses in the handshake, and
 /// the messages of 3; 5 has the program's version in the handshake, and witnesses; 6 has the
-/// places of names in the handshake, and the terms beside a snapshot_offer.
+/// places of names, the cluster's name and the affiliation in the handshake, and the terms beside a
+/// snapshot_offer.
 inline constexpr std::uint16_t oldest_version = 2;
 inline constexpr std::uint16_t newest_version = 6;
 inline constexpr errc newest_error = errc::position_unknown;

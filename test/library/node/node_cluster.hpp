@@ -15,6 +15,7 @@
 #include <quorate/clocks/manual.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/log_stores/memory.hpp>
+#include <quorate/log_stores/system_files.hpp>
 #include <quorate/node.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/quorums/majority.hpp>
@@ -70,9 +71,11 @@ struct test_store {
     static constexpr std::uint64_t mark_bytes = 4096;
     struct options {
         test_disk* disk = nullptr;
+        std::string directory{};  ///< for the records beside the log; empty: there are none
+        quorate::log_stores::system_files files{};
     };
 
-    explicit test_store(options o) : disk{o.disk} {}
+    explicit test_store(options const& o) : disk{o.disk} {}
 
     void save_ballot(quorate::ballot b) { disk->kept.save_ballot(b); }
     void save_joined(quorate::log_index i) { disk->kept.save_joined(i); }

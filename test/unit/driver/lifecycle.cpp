@@ -21,11 +21,13 @@ using driver::stage;
 
 namespace {
 
-std::vector<stage> const stages{stage::idle,      stage::opening, stage::bootstrapping,
-                                stage::importing, stage::meeting, stage::unnamed,
-                                stage::joining,   stage::running, stage::handing_over,
-                                stage::closing,   stage::stopped};
+std::vector<stage> const stages{
+    stage::idle,    stage::opening, stage::bootstrapping, stage::importing,    stage::meeting,
+    stage::unnamed, stage::joining, stage::running,       stage::handing_over, stage::closing,
+    stage::stopped, stage::asking,  stage::discarding,    stage::reopening};
 std::vector<event> const events{event::start,
+                                event::opened_to_ask,
+                                event::may_found,
                                 event::opened_as_member,
                                 event::opened_to_bootstrap,
                                 event::opened_to_join,

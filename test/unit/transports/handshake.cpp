@@ -343,6 +343,24 @@ BOOST_AUTO_TEST_CASE(a_later_version_may_say_more_than_this_one_knows) {
     BOOST_TEST(!decode_hello(seal_handshake(payload)));
 }
 
+// (rule: servers-join-their-own-list)
+BOOST_AUTO_TEST_CASE(names_must_be_equal_unless_one_is_missing) {
+    auto self = node(1);
+    auto other = hello_of(node(2), 1);
+    other.sender.affiliation.assign(3, '\0');
+    for (std::string const own : {"", "a"})
+        for (std::string const theirs : {"", "a", "b"}) {
+            self.cluster_name = own;
+            other.sender.cluster_name = theirs;
+            auto const heard = decode_hello(encode(other)).value();
+            BOOST_TEST(*to_peer(heard.sender).affiliation == other.sender.affiliation);
+            BOOST_TEST((judge(self, group, heard).code ==
+                        (own + theirs == "ab" ? errc::wrong_cluster : errc::ok)));
+        }
+    other.versions.most = 5;
+    BOOST_TEST(!judge(self, group, decode_hello(encode(other)).value()));
+}
+
 BOOST_AUTO_TEST_CASE(the_largest_hello_fits_its_bound) {
     auto h = hello_of(node(2), 1);
     h.sender.address.assign(1000, 'a');
@@ -352,6 +370,7 @@ BOOST_AUTO_TEST_CASE(the_largest_hello_fits_its_bound) {
     h.sender.first_members.assign(2000, 'f');
     std::string const text(1000, 'x');
     h.sender.announced = {text, text, text, text, true, {1}, text};
+    h.sender.cluster_name = h.sender.affiliation = h.sender.names = text;
     BOOST_TEST(encode(h).size() <= handshake_header_size + handshake_payload_max);
     auto const back = decode_hello(encode(h));
     BOOST_REQUIRE(back.has_value());

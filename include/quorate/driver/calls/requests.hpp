@@ -91,6 +91,11 @@ struct autopilot_tick {
     instant now;                    ///< by the node's clock
     std::vector<node_id> listed{};  ///< the list of an automatic start; empty without one
     std::vector<applicant> applicants{};
+    std::vector<member_id> declining{};  ///< stores without a cluster that would not join this one
+    /// Until the voters have returned after a restore: the backup's configuration entry, and the
+    /// encoded quorum system of the list.
+    std::string former_configuration{};
+    std::string listed_system{};
 };
 using tick_operation = operation_ptr<error_code, autopilot_tick>;
 

@@ -204,6 +204,19 @@ public:
         return {};
     }
 
+    /// Removes the snapshots of a restored cluster that this node has given up. The leader's
+    /// snapshot has the same ID, but another configuration (rule: restored-servers-ask-first).
+    [[gnu::cold]] failure remove_restored(cluster_id given_up) {
+        auto const is_kept = [&](snapshot_id const& id) {
+            typename store_type::source from;
+            return !store_.pin(id, from) && from.head().cluster != given_up;
+        };
+        for (auto const& id : store_.list())
+            if (!is_kept(id))
+                if (auto f = store_.remove(id)) return f;
+        return {};
+    }
+
     /// Begins to receive a snapshot, or goes on with it. What was received of others goes: perhaps
     /// nobody will ever ask for it again, and so it would fill the disk.
     failure receive(snapshot_head const& head, snapshot_id const& id, draft& out) {

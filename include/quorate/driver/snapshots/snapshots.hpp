@@ -85,8 +85,9 @@ public:
         }
     }
 
-    /// Loads the machine, behind the opening of the log and where that runs.
-    [[gnu::cold]] failure restore(recovered_log& log) {
+    /// Loads the machine, behind the opening of the log and where that runs. The snapshots of
+    /// the cluster `given_up`, if any, are removed.
+    [[gnu::cold]] failure restore(recovered_log& log, cluster_id given_up) {
         auto& progress = says_.board().opening();
         return guarded("the snapshot store", [&] {
             auto bad = shelf_.restore(log, machine_.hosted(), progress, options_.replace_data);
@@ -96,6 +97,7 @@ public:
                 bad = shelf_.verify(newest, progress, true);
                 if (bad.code == errc::store_corrupt) return shared_damage(bad.text);
             }
+            if (!is_hosted && !bad && given_up) bad = shelf_.remove_restored(given_up);
             return bad || !was_cut_off(log) ? bad : shelf_.remove_imports();
         });
     }

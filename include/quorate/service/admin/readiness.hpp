@@ -39,7 +39,7 @@ inline std::string why_not_ready(node_status const& status) {
                                   "still a member's, the autopilot readmits it"
                                 : removal_text;
     if (status.autopilot && status.state == run_state::waiting)
-        return "this node has no data yet: it waits for the autopilot to admit it, or for all "
+        return "this node has no cluster yet: it waits for the autopilot to admit it, or for all "
                "listed servers to create a cluster; if this lasts, see its log";
     if (status.stalled.disk) return "this node's disk is stalled; check the disk";
     if (status.stalled.machine)

@@ -21,6 +21,18 @@
 /// The flags of a server's autopilot (doc/autopilot.md). Pure.
 namespace quorate::inline v1::service {
 
+/// Adds `--name`, unless the program has its own. The table refers to `o`, which must outlive it.
+inline void add_name_flag(flag_table& t, process_options& o) {
+    if (t.has("--name")) return;
+    t.add({"--name", "NAME",
+           "the name of the cluster. Servers with different names refuse each other, and a server "
+           "without a name accepts any",
+           [&o](std::string const& name, std::string const& value) {
+               if (127 < value.size()) return name + ": must have at most 127 bytes";
+               return text_into(o.cluster_name)(name, value);
+           }});
+}
+
 /// The table refers to `o`, which must outlive it.
 inline void add_autopilot_flags(flag_table& t, process_options& o) {
     constexpr std::uint64_t hour = 3'600'000;
@@ -67,6 +79,7 @@ inline void add_autopilot_flags(flag_table& t, process_options& o) {
            "the autopilot admits no server while the cluster has N members; default " +
                std::to_string(autopilot_options{}.members_max),
            bounded_into(o.members_max, 1, membership::members_max)});
+    add_name_flag(t, o);
 }
 
 /// Fills in the autopilot's defaults, and checks its flags against each other. Returns one line

@@ -102,6 +102,12 @@ public:
         else *known = std::move(f);
     }
 
+    bool has(std::string_view name) const {
+        for (flag const& f : flags_)
+            if (f.name == name) return true;
+        return false;
+    }
+
     /// The flag with this name, until the table changes. Precondition: there is one.
     flag& at(std::string_view name) { return *std::ranges::find(flags_, name, &flag::name); }
 

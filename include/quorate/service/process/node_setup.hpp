@@ -73,6 +73,7 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
     n.nobody_else = o.nobody_else;
     n.import_from = o.import_from;
     n.replace_data = o.replace_data;
+    n.cluster_name = o.cluster_name;
     return n;
 }
 

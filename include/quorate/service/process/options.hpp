@@ -113,6 +113,7 @@ struct process_options {
 
     node_id import_from{};
     bool replace_data = false;
+    std::string cluster_name{};
 
     /// `--autopilot --found LIST`: the command line is the same for all servers and all starts.
     bool starts_automatically() const { return autopilot && may_have_data; }

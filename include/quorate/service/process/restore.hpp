@@ -82,6 +82,12 @@ inline std::string refuse_restore(process_options const& o) {
     return "other nodes cannot connect to " + restored_address(o) + ": give --advertise HOST:PORT";
 }
 
+inline constexpr char const* after_listed_restore =
+    "Start each further server with its usual command, and with an empty directory or the same "
+    "backup.\nThey form one cluster, with the UUID of the first restored server. Once all voters "
+    "run, the autopilot\nsets the old quorum system again, or that of the list if the members "
+    "differ.\n";
+
 /// Executes `--restore`, prints the result, and returns the exit code: 0, or 1 after an error.
 /// Blocks.
 template <class Policies>
@@ -109,13 +115,15 @@ int restore_command(process_options const& o, program_names const& names,
                                        trial);
     }();
     if (bad) return print_error(names.program, bad.text);
-    std::printf("%snext: start this node without --restore.\n%s", backups::to_text(report).c_str(),
-                further_nodes_text(o, names).c_str());
+    std::printf(
+        "%snext: start this node without --restore.\n%s", backups::to_text(report).c_str(),
+        o.starts_automatically() ? after_listed_restore : further_nodes_text(o, names).c_str());
     if (o.skip_ahead == 0)
         std::puts(
             "Log indexes and terms will repeat those that the old cluster used after the "
             "backup.\nIf your program uses them as fencing tokens, restore again "
             "with --skip-ahead.");
+    if (o.starts_automatically()) return 0;
     std::fputs(
         first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view())
             .c_str(),

@@ -47,6 +47,23 @@ BOOST_FIXTURE_TEST_CASE(the_flags_become_valid_options, command_line) {
     BOOST_TEST((o.stable_after == seconds{600} && o.dead_after == seconds{600}));
 }
 
+BOOST_FIXTURE_TEST_CASE(the_last_name_counts_unless_the_program_has_that_flag, command_line) {
+    BOOST_TEST(parse({"--name=a", "--name=b"}) == "");
+    BOOST_TEST(o.cluster_name == "b");
+    BOOST_TEST(parse({"--name", std::string(128, 'n')}) == "--name: must have at most 127 bytes");
+
+    std::string own;
+    std::vector<service::flag> const flags{{"--name", "X", "", service::value_into(own)}};
+    service::flag_table added_first;
+    added_first.add(flags[0]);
+    service::add_autopilot_flags(added_first, o);
+    for (auto const& table : {service::serve_flags(o, {"p"}, true, flags), added_first}) {
+        own.clear();
+        BOOST_TEST(table.parse(std::vector<std::string>{"--name=mine"}, o.help) == "");
+        BOOST_TEST((own == "mine" && o.cluster_name.empty()));
+    }
+}
+
 BOOST_FIXTURE_TEST_CASE(wrong_flags_say_what_to_do, command_line) {
     for (std::string const flag : {"--stable-after", "--dead-after", "--remove-after"})
         BOOST_TEST(parse({flag, "5000"}) == flag + " needs --autopilot");

@@ -1,0 +1,97 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_PILOTING_RETURNING_VOTERS_HPP
+#define QUORATE_PILOTING_RETURNING_VOTERS_HPP
+
+#include <algorithm>
+#include <optional>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/membership/configuration_text.hpp>
+#include <quorate/piloting/change.hpp>
+#include <quorate/piloting/options.hpp>
+#include <quorate/piloting/situation.hpp>
+#include <quorate/piloting/voter_set.hpp>
+#include <string>
+#include <vector>
+
+/// How the only voter of a restored cluster gets the others back (rule: voters-return-once).
+namespace quorate::inline v1::piloting {
+
+/// Whether the backup's quorum system is meant for the servers that there are now.
+inline bool has_same_members(situation const& s) {
+    auto const& former = s.former_voters;
+    auto const was_member = [&](node_id id) {
+        return std::ranges::count(former.members, id, &wanted_member::id) != 0;
+    };
+    auto const is_expected = [&](node_id id) {
+        auto const now = std::ranges::find(s.servers, id, &server::id);
+        if (now == s.servers.end()) return std::ranges::count(s.listed, id) != 0;
+        auto const then = std::ranges::find(former.members, id, &wanted_member::id);
+        return then != former.members.end() && then->witness == now->witness;
+    };
+    return !former.voters.empty() && std::ranges::all_of(s.listed_voters.voters, was_member) &&
+           std::ranges::all_of(former.voters, is_expected);
+}
+
+/// The quorum system that a restored cluster still lacks, or null. Refers to the situation.
+inline voter_set const* owed_voters(situation const& s) {
+    if (s.listed_voters.voters.empty() || s.quorum.seats.size() != 1) return nullptr;
+    auto const& former = s.former_voters;
+    // Such a backup was itself taken before the voters had returned.
+    bool const was_reduced =
+        former.voters.size() == 1 &&
+        std::ranges::any_of(former.members, [](auto const& m) { return m.spare.value_or(false); });
+    auto const& owed = has_same_members(s) && !was_reduced ? former : s.listed_voters;
+    // Only an operator makes learners.
+    for (node_id const id : owed.voters)
+        if (auto const* const m = s.member(id); m && m->role == server_role::learner)
+            return nullptr;
+    return owed.voters == s.quorum.seats ? nullptr : &owed;
+}
+
+/// Completes `c`, which changes nothing yet, once all owed voters are steady.
+inline std::optional<change> return_voters(situation const& s, autopilot_options const& o,
+                                           voter_set const& owed, change c) {
+    for (node_id const id : owed.voters) {
+        auto const* const m = s.member(id);
+        if (!m || m->health != server_health::working || m->since < o.stable_after ||
+            m->retry_in != duration{})
+            return std::nullopt;
+        if (!m->leads) c.relies_on.push_back(id);
+    }
+    for (wanted_member& m : c.members) {
+        server const& now = *s.member(m.id);
+        if (now.role == server_role::learner) continue;
+        m.spare = std::ranges::count(owed.voters, m.id) == 0;
+        auto const then = std::ranges::find(owed.members, m.id, &wanted_member::id);
+        if (then == owed.members.end() || then->witness != m.witness) continue;
+        m.spare = then->spare;
+        if (m.priority == 0) m.priority = then->priority;
+        if (now.zone.empty()) m.zone = then->zone;
+    }
+    c.system = owed.encoded;
+    c.lent_votes = owed.lent_votes;
+    c.reason = codecs::concat(
+        {"give the restored cluster the quorum system of ",
+         owed.members.empty() ? "the list, since the backup's does not fit: " : "its backup: ",
+         owed.text});
+    return c;
+}
+
+/// For which servers the return of the voters waits; empty if there are none.
+inline std::string awaited_voters_text(situation const& s) {
+    auto const* const owed = owed_voters(s);
+    if (!owed) return "";
+    std::vector<node_id> missing;
+    for (node_id const id : owed->voters)
+        if (auto const* const m = s.member(id); !m || m->health != server_health::working)
+            missing.push_back(id);
+    if (missing.empty()) return "";
+    return codecs::concat({"the restored cluster has one voter until the servers ",
+                           membership::ids_text(missing),
+                           " work; start them, or choose other voters with `quoratectl system`"});
+}
+
+}  // namespace quorate::inline v1::piloting
+
+#endif
