@@ -228,3 +228,9 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: {{ $value }} groups are {{ $labels.trouble }}; run quoratectl autopilot"
+      - alert: QuorateGroupsWeakened
+        expr: max by (job) (quorate_catalog_weakened_groups) > 0
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value }} groups survive less than the hosts allow; run quoratectl autopilot"

@@ -422,6 +422,48 @@ BOOST_AUTO_TEST_CASE(a_rolling_wipe_that_waits_for_each_host_loses_nothing) {
     f.end();
 }
 
+// (rule: ready-after-the-admission)
+BOOST_AUTO_TEST_CASE(a_restarted_host_is_ready_only_with_the_groups_that_it_has_missed) {
+    settled_fleet f{{.hosts = 3}};
+    auto const await_readiness = [&](std::size_t n) {
+        f.starts_at[n] = {};
+        BOOST_REQUIRE(f.run_while(seconds{10}, [&] {
+            return f.is_serving(n) && !f.at(n).node->status().is_catching_up;
+        }));
+    };
+    f.stop(3);
+    f.create(3);
+    f.await_requests();
+    await_readiness(3);
+    f.stop(2);
+    f.check_service();
+    f.stop(1);
+    f.stop(3);
+    await_readiness(2);  // without a catalog
+    f.end();
+}
+
+// The host leads the catalog at first, and is the preferred leader of a group.
+// (rule: half-dead-is-dead)
+BOOST_AUTO_TEST_CASE(a_host_that_keeps_crashing_loses_its_replicas_or_else_its_leaderships) {
+    for (std::size_t const hosts : {3U, 4U})
+        for (auto const down : {milliseconds{0}, milliseconds{1000}}) {
+            settled_fleet f{{.hosts = hosts, .listed = hosts, .groups = 4}};
+            auto const n = f.catalog_leader();
+            for (auto const end = f.now() + 8 * dead_after; f.now() < end;) {
+                f.crash(n, sim::crash::power, down);
+                f.run_for(down + stable_after);
+            }
+            for (std::uint64_t number = 1; number <= 4; ++number) {
+                auto& g = f.group(number);
+                BOOST_REQUIRE(g.leader() != 0);
+                for (auto const& m : g.status(g.leader()).members)
+                    BOOST_TEST((m.who.id.value != n || (hosts == 3 && m.priority == 0)));
+            }
+            f.end();
+        }
+}
+
 // (rule: silence-halts-placement)
 BOOST_AUTO_TEST_CASE(a_partition_moves_no_replica) {
     settled_fleet f{{.hosts = 5, .groups = 5}};

@@ -12,6 +12,7 @@
 #include <quorate/sim/network.hpp>
 #include <set>
 #include <string>
+#include <vector>
 
 /// Judges the placement of one group by the true state of the hosts (O37, O38). It shares no code
 /// with the catalog.
@@ -73,6 +74,39 @@ inline bool is_majority(decision_rule const& rule) {
     return true;
 }
 
+inline bool share_zone(true_hosts const& all, std::size_t a, std::size_t b) {
+    return a == b || (all[a].zone != 0 && all[a].zone == all[b].zone);
+}
+/// 2 if the servers of some zone commit alone, 1 if they do with the witnesses, and otherwise 0.
+inline int concentration(decision_rule const& rule, true_hosts const& all) {
+    auto const commits = [&](bool with_witnesses) {
+        return std::ranges::any_of(rule.voters, [&](member_id first) {
+            return rule.commits([&](member_id m) {
+                return sim::is_server(m) ? share_zone(all, m.id.value, first.id.value)
+                                         : with_witnesses;
+            });
+        });
+    };
+    return commits(false) ? 2 : commits(true) ? 1 : 0;
+}
+/// Whether a majority can take all the servers that it wants, without a higher `concentration`.
+inline bool can_grow_safely(decision_rule const& rule, true_hosts const& all, std::size_t wanted) {
+    auto const before = concentration(rule, all);
+    std::vector<std::size_t> servers;
+    std::vector<std::size_t> unused;
+    for (std::size_t n = 1; n < all.size(); ++n)
+        if (!all[n].witness && (has_host(rule, n) || all[n].is_active))
+            (has_host(rule, n) ? servers : unused).push_back(n);
+    auto const witnesses = rule.voters.size() - servers.size();
+    auto const size = std::min(wanted, rule.voters.size() + unused.size());
+    for (auto const n : unused) {
+        std::size_t votes = before == 0 ? 1 + witnesses : 1;
+        for (auto const other : servers) votes += share_zone(all, n, other) ? 1U : 0U;
+        if (before == 2 || 2 * votes <= size) servers.push_back(n);
+    }
+    return size <= servers.size() + witnesses;
+}
+
 /// What is wrong with a change, whatever the state of the hosts.
 inline char const* judge_shape(decision_rule const& before, decision_rule const& after,
                                bool may_shrink) {
@@ -94,6 +128,7 @@ inline char const* judge_move(decision_rule const& before, decision_rule const& 
     if (after.voters.size() < before.voters.size()) return "";
     auto const stops_at = failures_to_stop(before, all);
     if (failures_to_stop(after, all) < stops_at) return "survives fewer failures of hosts";
+    if (concentration(after, all) < concentration(before, all)) return "";
     // A group that needs each of its hosts survives no zone's loss anyway.
     if (1 < stops_at && after.voters.size() == before.voters.size() &&
         needed_zones(before, all) < needed_zones(after, all))
@@ -106,11 +141,17 @@ inline char const* reason_to_move(decision_rule const& rule, true_hosts all, mem
                                   std::size_t to) {
     auto const source = all[from.id.value];
     if (!all[to].is_active || all[to].witness != source.witness || has_host(rule, to)) return "";
-    if (!works(all, from)) return "does not work";
+    bool const has_failed = !works(all, from);
+    if (has_failed && is_majority(rule)) return "does not work";
     auto after = rule;
     member_id const moved{{to}, all[to].store = from.store};
     std::ranges::replace(after.members, from, moved);
     std::ranges::replace(after.voters, from, moved);
+    if (concentration(rule, all) < concentration(after, all)) return "";
+    if (has_failed) {
+        auto const is_elsewhere = [&](member_id m) { return !share_zone(all, m.id.value, to); };
+        return decides(rule, is_elsewhere) && !decides(after, is_elsewhere) ? "" : "does not work";
+    }
     if (needed_zones(rule, all) < needed_zones(after, all)) return "";
     if (!source.is_active) return "is being drained";
     auto const neighbors = [&](char zone) {
@@ -142,7 +183,7 @@ inline std::string judge_placement(decision_rule const& rule, true_hosts const& 
     for (std::size_t n = 1; n < all.size(); ++n) {
         auto const host = " host " + std::to_string(n);
         if (voters < wanted && is_majority(rule) && all[n].is_active && !all[n].witness &&
-            !has_host(rule, n))
+            !has_host(rule, n) && (is_exact || can_grow_safely(rule, all, wanted)))
             return "could grow to" + host;
         for (auto const m : rule.voters) {
             if (m.id.value == n && all[n].runs && !works(all, m))

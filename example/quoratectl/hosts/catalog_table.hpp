@@ -48,11 +48,21 @@ inline std::string counts_text(payloads::group_counts const& n) {
     for (auto const& [name, count] : {std::pair{" being created", n.creating},
                                       {" being destroyed", n.destroying},
                                       {" with too few replicas", n.degraded},
+                                      {" weaker than the hosts allow", n.weakened.value_or(0)},
                                       {" WITHOUT A LEADER", n.leaderless},
                                       {" WITHOUT ANY REPLICA", n.lost},
                                       {" WITH A SECOND COPY", n.conflicting}})
         if (count != 0) out += ", " + std::to_string(count) + name;
     return out;
+}
+
+inline std::string sole_holders_text(payloads::catalog_overview const& all) {
+    std::vector<std::string> names;
+    for (auto const& h : all.hosts)
+        if (h.sole_copies.value_or(0) != 0) names.push_back(host_name({h.id}));
+    for (auto const& z : all.zones)
+        if (z.sole_copies.value_or(0) != 0) names.push_back("zone " + z.name);
+    return joined(names, ", ");
 }
 
 inline std::string catalog_table(payloads::catalog_overview const& all) {
@@ -86,6 +96,7 @@ inline std::string catalog_table(payloads::catalog_overview const& all) {
         if (all.complete) (z.needed_by == 0 ? survived : needed).push_back(z.name);
     line("any one of these zones may fail", joined(survived, ", "));
     line("zones that MUST NOT fail", joined(needed, ", "));
+    if (all.complete) line("may have the only copies of a write", sole_holders_text(all));
     auto const name_of = [](auto const& n) {
         return n.group ? "group " + to_string(*n.group) : "the catalog";
     };

@@ -4,6 +4,8 @@
 #define QUORATE_CATALOGING_CONFIGURATIONS_HPP
 
 #include <algorithm>
+#include <cassert>
+#include <cstddef>
 #include <optional>
 #include <quorate/cataloging/messages.hpp>
 #include <quorate/cataloging/situation.hpp>
@@ -23,7 +25,7 @@ template <class Quorum, class Terms>
 struct configurations {
     using configuration = membership::configuration<Quorum>;
 
-    static quorum_functions functions() { return {&decides, &encode_first}; }
+    static quorum_functions functions() { return {&bind, &encode_first}; }
     static std::optional<configuration> decode(bytes_view payload) {
         return membership::decode_configuration<Quorum>(payload, Terms::name);
     }
@@ -42,6 +44,10 @@ struct configurations {
                                  c.current.is_voter(m.who), is_witness(m.who.store), !later});
         });
         out.has_target = c.target.has_value();
+        out.joint_quorum = c.joint ? bytes_of(c.target->quorum) : byte_string{};
+        out.vacant->clear();
+        for (node_id const id : c.current.quorum.members())
+            if (!c.current.find(id)) out.vacant->push_back(id);
         out.quorum =
             quorums::is_majority(c.current.quorum) ? byte_string{} : bytes_of(c.current.quorum);
     }
@@ -71,12 +77,21 @@ private:
         auto q = quorums::decode_quorum<Quorum>(in);
         return in.done() ? q : std::nullopt;
     }
-    static bool decides(byte_string const& quorum, std::vector<node_id> const& ids) {
-        auto const q = from_bytes(quorum);
-        if (!q) return false;
-        auto const up =
-            slots_where(*q, [&](node_id id) { return std::ranges::count(ids, id) != 0; });
-        return commits(*q, up) && elects(*q, up);
+    static quorum_functions::predicate bind(byte_string const& quorum,
+                                            std::vector<node_id> const& ids) {
+        assert(!quorum.empty() && ids.size() <= seat_rule::slots_max);
+        auto q = from_bytes(quorum);
+        if (!q) return [](question, slot_set) { return false; };
+        std::vector<slot_set> votes;
+        votes.reserve(ids.size());
+        for (auto const id : ids)
+            votes.push_back(slots_where(*q, [&](node_id voter) { return voter == id; }));
+        return [system = std::move(*q), votes = std::move(votes)](question which, slot_set seats) {
+            slot_set up;
+            for (std::size_t slot = 0; slot < votes.size(); ++slot)
+                if (seats.contains(slot)) up = up | votes[slot];
+            return which == question::commits ? commits(system, up) : elects(system, up);
+        };
     }
     static failure encode_first(std::vector<membership::member> members, byte_string const& quorum,
                                 membership::era era, byte_string& out) {

@@ -10,6 +10,7 @@
 #include <map>
 #include <optional>
 #include <quorate/cataloging/backup.hpp>
+#include <quorate/cataloging/host_timers.hpp>
 #include <quorate/cataloging/intent.hpp>
 #include <quorate/cataloging/scheduler.hpp>
 #include <quorate/cataloging/summary.hpp>
@@ -113,7 +114,7 @@ private:
         std::optional<reply> result{};  ///< from the first look, before any edit was committed
     };
     struct host_times {
-        std::optional<duration> full_since{};
+        host_timers failures{};
         duration status_due{};
         std::uint64_t last_order = 0;  ///< that was sent
     };
@@ -161,18 +162,12 @@ private:
         host_condition h{.groups_max = c.facts.groups_max,
                          .is_admitted = known != all_.known.hosts.end()};
         if (h.is_admitted) h.record = known->second;
-        if (!c.responds || h.record.store != c.facts.store)
-            h.health = c.heard_at + std::max(o.dead_after, start_.times.silence()) <= now_
-                           ? host_health::dead
-                           : host_health::silent;
-        else
-            h.health = c.responds_since + o.stable_after <= now_ ? host_health::working
-                                                                 : host_health::starting;
         h.is_low = c.facts.is_low;
         h.is_full = c.facts.is_full;
-        auto& since = times_[id].full_since;
-        since = h.is_full ? std::optional{since.value_or(now_)} : std::nullopt;
-        h.is_long_full = since && *since + o.dead_after <= now_;
+        h.is_extended = c.facts.is_extended;
+        auto& timers = times_[id].failures;
+        timers.observe(c, o, start_.times.silence());
+        timers.judge(c, o, start_.times.silence(), now_, h);
         return h;
     }
     void judge_hosts(effects& out) {
@@ -182,6 +177,7 @@ private:
                 all_.known.is_gone(id))
                 seen_.forget_replicas(id);
             auto now = condition_of(id, c);
+            all_.hosts[id].failed_for = times_[id].failures.failed_for(now_);
             host_condition& held = all_.hosts[id];
             // A busy host is low on space again before each compaction.
             if (std::exchange(held.is_low, now.is_low) != now.is_low) work_.examine_all_later();
@@ -191,6 +187,10 @@ private:
                 out.lines.push_back(
                     {codecs::concat({"host ", id.value, " is ", to_string(now.health)}),
                      !now.responds()});
+            if (now.is_unstable && !held.is_unstable)
+                out.lines.push_back(
+                    {codecs::concat({"host ", id.value, " keeps failing, so it counts as dead"}),
+                     true});
             held = std::move(now);
             work_.examine_all();
         }
@@ -222,9 +222,10 @@ private:
         for (auto const& [id, h] : all_.hosts) {
             auto const sums = work_.sums().host(id);
             if (h.record.state == host_state::gone) continue;
-            if (!h.responds() && sums.members + sums.catalogs == 0) continue;
+            bool const is_silent = !h.responds() || h.is_unstable;
+            if (is_silent && sums.members + sums.catalogs == 0) continue;
             ++hosts;
-            if (!h.responds()) ++silent;
+            if (is_silent) ++silent;
             is_calm = is_calm && (h.health == host_health::working || h.is_lost());
         }
         bool const is_halted = 1 < silent && hosts < 3 * silent;
@@ -241,13 +242,18 @@ private:
         for (auto const& [id, c] : seen_.hosts()) {
             auto const& orders = work_.orders_of(id);
             auto& own = times_[id];
-            auto pause = orders.empty() && is_surveyed ? times.election / 2 : times.heartbeat / 2;
+            bool const is_returning = c.responds && *c.facts.is_returning;
+            auto pause = orders.empty() && is_surveyed && !is_returning ? times.election / 2
+                                                                        : times.heartbeat / 2;
             if (!orders.empty() && own.last_order < orders.rbegin()->first) pause = {};
+            // A host that has not answered may have been rolled back to an older program.
+            bool const is_extended = *c.facts.is_extended && !c.is_polled;
             auto p = seen_.next_poll(id, pause);
             if (!p) continue;
             if (!orders.empty()) own.last_order = orders.rbegin()->first;
             p->catalog = all_.catalog;
             p->orders = orders;
+            p->is_extended = is_extended;
             if (own.status_due <= now_ && (c.responds || all_.host(id).is_active())) {
                 own.status_due = now_ + times.election / 2;
                 if (!shared) shared = status();
@@ -255,8 +261,15 @@ private:
                 p->has_joined = has_joined(id);
                 if (is_surveyed) p->hosts = all_.known.directory();
             }
+            if (is_returning) p->has_joined = has_returned(id);
             out.messages.emplace_back(id, std::move(*p));
         }
+    }
+    /// Whether a host that has kept its disk has all the replicas that it can get. The command in
+    /// flight may create a group without this host's replica.
+    bool has_returned(node_id id) const {
+        if (!all_.known.set.is_surveyed || all_.host(id).is_full) return true;
+        return has_examined() && !in_flight_ && work_.sums().host(id).unfilled == 0;
     }
     /// (rule: ready-after-the-admission)
     bool has_joined(node_id id) {

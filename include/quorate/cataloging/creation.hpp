@@ -10,7 +10,6 @@
 #include <quorate/cataloging/situation.hpp>
 #include <quorate/hosting/placement.hpp>
 #include <quorate/known_types.hpp>
-#include <string_view>
 #include <tuple>
 #include <utility>
 #include <vector>
@@ -22,13 +21,24 @@
 namespace quorate::inline v1::cataloging {
 
 /// The hosts that may have replicas of a group that wants this many. Witnesses take part only if
-/// there are too few servers, and stay a minority (rule: data-decides-alone).
+/// there are too few servers, and stay a minority (rule: data-decides-alone). A lost server
+/// counts only for a seat that no other host can fill.
 struct host_supply {
     host_supply(situation const& s, std::size_t wanted) {
-        for (auto const& [id, h] : s.hosts)
-            if (h.is_active()) ++(h.witness() ? witnesses : servers);
-        servers = std::min(servers, wanted);
-        witnesses = servers == 0 ? 0 : std::min({witnesses, wanted - servers, servers - 1});
+        std::size_t lost_servers = 0;
+        std::size_t lost_witnesses = 0;
+        for (auto const& [id, h] : s.hosts) {
+            if (!h.is_active()) continue;
+            ++(h.witness() ? witnesses : servers);
+            if (h.is_lost()) ++(h.witness() ? lost_witnesses : lost_servers);
+        }
+        witnesses =
+            std::max(witness_seats(wanted, servers, witnesses),
+                     witness_seats(wanted, servers - lost_servers, witnesses - lost_witnesses));
+        servers = std::min(servers, wanted - witnesses);
+    }
+    static std::size_t witness_seats(std::size_t wanted, std::size_t data, std::size_t others) {
+        return data == 0 || wanted <= data ? 0 : std::min({others, wanted - data, data - 1});
     }
     std::size_t servers = 0;
     std::size_t witnesses = 0;
@@ -40,9 +50,9 @@ template <class Predicate>
 std::size_t add_seats(group_view const& g, std::vector<seat>& seats, std::size_t count,
                       Predicate fits) {
     if (count == 0) return 0;
-    std::vector<std::string_view> zones;
+    std::vector<hosting::candidate> taken;
     for (auto const& s : seats)
-        if (s.votes) zones.emplace_back(g.all.host(s.who.id).record.zone);
+        if (s.votes) taken.push_back(g.all.host(s.who.id).as_candidate(s.who.id));
     std::vector<hosting::candidate> free;
     for (auto const& each : g.all.hosts)
         if (each.second.is_active() &&
@@ -51,7 +61,7 @@ std::size_t add_seats(group_view const& g, std::vector<seat>& seats, std::size_t
             free.push_back(each.second.as_candidate(each.first));
     for (auto const id : g.avoided)
         if (count < free.size()) std::erase_if(free, [&](auto const& c) { return c.id == id; });
-    auto const chosen = hosting::choose_hosts(g.group, std::move(free), count, std::move(zones));
+    auto const chosen = hosting::choose_hosts(g.group, std::move(free), count, std::move(taken));
     for (auto const id : chosen)
         seats.push_back({.who = {id, {}}, .witness = g.all.host(id).witness()});
     return count - chosen.size();
@@ -61,14 +71,15 @@ std::size_t add_seats(group_view const& g, std::vector<seat>& seats, std::size_t
 inline void prefer_least_used(situation const& all, std::vector<seat>& seats) {
     auto const best = std::ranges::min_element(seats, {}, [&](seat const& s) {
         auto const& h = all.host(s.who.id);
-        return std::tuple{!s.votes || s.witness, !h.responds() || !h.is_active(), h.preferred};
+        return std::tuple{!s.votes || s.witness, !h.responds() || h.is_lost(), !h.is_active(),
+                          h.preferred};
     });
     for (auto& s : seats) s.priority = &s == &*best;
 }
 
 /// The members of a new group; empty if too few hosts have room. Hosts that have made an empty
 /// replica come first, so a new leader continues the attempt of the last one. Silent hosts fill
-/// the seats that are left.
+/// the seats that are left, and lost hosts come last.
 inline std::vector<seat> first_seats(group_view const& g) {
     std::vector<seat> seats;
     for (auto const& [id, priority] : g.record->hosts)
@@ -77,21 +88,27 @@ inline std::vector<seat> first_seats(group_view const& g) {
     host_supply const supply{g.all, g.wanted_voters()};
     for (bool const witness : {false, true}) {
         auto left = witness ? supply.witnesses : supply.servers;
-        auto const add = [&](auto fits) {
+        auto const add = [&](bool is_lost, auto fits) {
             left = add_seats(g, seats, left, [&](node_id id, host_view const& h) {
-                return h.witness() == witness && fits(id, h);
+                return h.witness() == witness && h.is_lost() == is_lost && fits(id, h);
             });
         };
-        add([&](node_id id, auto const&) { return g.empty_on(id); });
-        add([&](node_id id, auto const& h) { return h.responds() && g.has_room(id); });
-        add([&](node_id, auto const& h) { return !h.responds(); });
+        for (bool const is_lost : {false, true}) {
+            add(is_lost, [&](node_id id, auto const&) { return g.empty_on(id); });
+            add(is_lost, [&](node_id id, auto const& h) { return h.responds() && g.has_room(id); });
+            add(is_lost, [&](node_id, auto const& h) { return !h.responds(); });
+        }
         if (left != 0) return {};
     }
     return seats;
 }
 
-/// Encodes the first configuration. A seat without a store gets a UUID that no replica has, and is
-/// later repaired like a lost disk.
+/// A UUID that no replica has, for a seat whose host was down when the group was created.
+inline incarnation placeholder_of(seat const& s) {
+    return {s.witness ? witness_mark : 1, s.who.id.value};
+}
+
+/// Encodes the first configuration. A seat without a store is later repaired like a lost disk.
 inline failure make_first_entry(situation const& all, cluster_id uuid,
                                 std::vector<seat> const& seats, byte_string const& quorum,
                                 first_entry& out) {
@@ -101,7 +118,7 @@ inline failure make_first_entry(situation const& all, cluster_id uuid,
         auto const& host = all.host(s.who.id).record;
         if (s.who.store && !s.witness)
             out.members.insert(s.priority == 0 ? out.members.end() : out.members.begin(), s.who);
-        if (!s.who.store) s.who.store = {s.witness ? witness_mark : 1, s.who.id.value};
+        if (!s.who.store) s.who.store = placeholder_of(s);
         if (!s.witness) level = levels::common(level.value_or(host.level), host.level);
         members.push_back({s.who, host.address, {}, s.priority});
     }

@@ -7,6 +7,7 @@
 #include <cassert>
 #include <cstdint>
 #include <quorate/cataloging/creation.hpp>
+#include <quorate/cataloging/margins.hpp>
 #include <quorate/cataloging/seat_planner.hpp>
 #include <quorate/cataloging/situation.hpp>
 #include <vector>
@@ -92,7 +93,7 @@ inline step erase_outdated(group_view const& g) {
 /// Precondition: the group is live.
 inline step place(group_view const& g) {
     assert(g.is(group_state::live));
-    auto const may_vote = [&](seat const& s) { return g.health_of(s) <= seat_health::lagging; };
+    auto const may_vote = [&](seat const& s) { return g.runs(s); };
     if (g.replicas.empty())
         return {step_kind::obstacle,
                 {},
@@ -103,6 +104,12 @@ inline step place(group_view const& g) {
         return {step_kind::obstacle,
                 {},
                 "too few of its replicas run; start their hosts, or recover it (doc/groups.md)"};
+    if (!g.leader && !may_elect(g, may_vote))
+        return {
+            step_kind::obstacle,
+            {},
+            "no running server can be elected, because its newest writes or a needed vote are on "
+            "another host; start that host with its disk, or recover the group (doc/groups.md)"};
     if (!g.leader || g.leader->has_target || !g.leader->is_committed) return {};
     if (g.all.known.set.is_surveyed && (g.all.known.set.is_paused || g.all.is_halted)) return {};
     auto next = seat_planner{g}.next();

@@ -15,6 +15,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::cataloging {
 
 inline constexpr char const* yielded_text =
@@ -51,6 +54,7 @@ public:
             if (bad && !stored.group) return bad;
             if (!stored.group) await_catalog();
         }
+        is_returning_ = stored.group && !bound_.is_joining;
         show_binding();
         return {};
     }
@@ -61,6 +65,11 @@ public:
     bool has_catalog() const { return bound_.catalog.uuid || !options_.hosts.empty() || next_; }
     /// The catalog's leader, if it has called lately.
     node_id leader() const { return now() < polled_at_ + times_.silence() ? leader_ : node_id{}; }
+    /// See `catalog_hooks`. The wait ends if no leader calls, because reads and writes must not
+    /// depend on the catalog (rule: ready-after-the-admission).
+    bool may_lack_replicas() const {
+        return is_returning_ && now() < std::max(polled_at_, started_at_) + times_.silence();
+    }
     /// Where other hosts reach this one.
     std::string address() const {
         auto const& local = host_.over->local_address();
@@ -122,6 +131,7 @@ public:
         std::erase_if(stopping_, [this](group_id group) {
             return !replicas_.view_of(group) || replicas_.interrupt(group, [] { return false; });
         });
+        if (is_returning_) advance_return();
         if (next_ && is_free(bound_.catalog) && is_free(next_->catalog)) {
             bound_ = *std::exchange(next_, {});
             save();
@@ -145,7 +155,7 @@ public:
         bound_.founding = {};  // a leader polls only when these edits are committed
         if (!p.hosts.empty()) bound_.hosts = p.hosts;
         // The leader may have judged the disk that this host had before.
-        if (p.has_joined && p.after.session == session_) bound_.is_joining = false;
+        if (p.has_joined && p.after.session == session_) bound_.is_joining = is_returning_ = false;
         if (before != std::tie(bound_.leader_term, bound_.hosts, bound_.is_joining)) save();
         if (agent_.obey(p.orders)) save();
         return true;
@@ -186,6 +196,13 @@ private:
                 bound_.suspended[group] = image->store;
         }
         bound_.is_joining = is_empty() || !bound_.suspended.empty();
+    }
+    /// A host that is cut off waits again when it reaches the others.
+    void advance_return() {
+        bool const is_linked = std::ranges::any_of(host_.over->table().all(),
+                                                   [](auto const& l) { return l.second.is_up(); });
+        if (!std::exchange(is_linked_, is_linked) && is_linked) started_at_ = now();
+        if (is_linked && !may_lack_replicas()) is_returning_ = false;
     }
     /// A group's leader may have asked a wiped host for an empty replica before the first poll.
     bool is_empty() const {
@@ -255,7 +272,9 @@ private:
                       o.live_bytes_max - o.live_bytes_max / 4 <= host_.log->figures().live_bytes,
             .is_full = disk_level::full <= replicas_.limits().level(),
             .catalog = (next_ ? *next_ : bound_).catalog,
-            .has_leader = static_cast<bool>(leader())};
+            .has_leader = static_cast<bool>(leader()),
+            .is_extended = true,
+            .is_returning = is_returning_ && !bound_.is_joining};
     }
 
     hosting::replica_set<Policies>& replicas_;
@@ -271,8 +290,13 @@ private:
     std::uint64_t last_poll_ = 0;
     std::optional<std::uint64_t> session_;  ///< of its last report
     duration polled_at_{};
+    bool is_returning_ = false;  ///< see `host_facts`
+    bool is_linked_ = false;
+    duration started_at_ = now();  ///< or when its first link came up
 };
 
 }  // namespace quorate::inline v1::cataloging
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -12,6 +12,7 @@
 #include <quorate/cataloging/status.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/restore_manifest.hpp>
+#include <quorate/since.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -84,6 +85,11 @@ struct replica_report {
     term leads{};               ///< set once it has committed an entry as the leader of this term
     bool has_old_address = false;  ///< the configuration has another address for this host
     std::uint64_t bytes = 0;       ///< roughly what a move copies
+    since<2, std::vector<node_id>> vacant{};  ///< the votes that no member holds
+    since<2, byte_string> joint_quorum{};     ///< the target's system, while it decides too
+    since<2, bool> is_exposed{};              ///< known only to a leader
+    since<2, bool> follows{};                 ///< it knows a leader and has its vote, but may lag
+    since<2, log_id> log_end{};               ///< only while it runs and knows no leader
     friend bool operator==(replica_report const&, replica_report const&) = default;
 
     /// Precondition: it leads. Every later configuration of the group has a higher ID.
@@ -112,7 +118,7 @@ struct order {
     log_id at{};
     std::vector<seat> seats{};
     address_map addresses{};  ///< of the members that are new, or have moved
-    node_id from{};           ///< `to` takes its place in the quorum system
+    node_id from{};           ///< `to` takes its place in the quorum system; see also `may_delete`
     node_id to{};
     byte_string payload{};
 };
@@ -120,8 +126,11 @@ struct order {
 /// As `order::at`: the group has ended, so no replica is too new to be deleted.
 inline constexpr log_id end_of_group{{UINT64_MAX}, {UINT64_MAX}};
 
-/// Whether the order proves that this replica is not needed (rule: deletion-needs-proof).
+/// Whether the order proves that this replica is not needed (rule: deletion-needs-proof). An
+/// order with `from` is for a member, and only while it is stopped
+/// (rule: stopped-replicas-are-rebuilt).
 inline bool may_delete(order const& o, replica_report const& r) {
+    if (o.from && r.state != replica_state::stopped) return false;
     return r.store == o.store && (!r.cluster || (r.cluster == o.cluster && r.configured <= o.at));
 }
 
@@ -150,6 +159,7 @@ struct poll {
     bool has_joined = false;
     address_map hosts{};  ///< empty if it is left out
     std::optional<catalog_status> status{};
+    since<2, bool> is_extended{};  ///< the receiver reads `since` fields
 };
 
 /// What a host reports of itself.
@@ -164,9 +174,11 @@ struct host_facts {
     bool is_low = false;  ///< on disk space or on live bytes
     bool is_full = false;
     catalog_id catalog{};
-    bool has_leader = false;      ///< that catalog's leader has called it lately
-    bool is_founding = false;     ///< an operator has asked it to create a catalog
-    bool has_old_orders = false;  ///< a change that an earlier leader ordered is still running
+    bool has_leader = false;        ///< that catalog's leader has called it lately
+    bool is_founding = false;       ///< an operator has asked it to create a catalog
+    bool has_old_orders = false;    ///< a change that an earlier leader ordered is still running
+    since<2, bool> is_extended{};   ///< it reads and writes `since` fields
+    since<2, bool> is_returning{};  ///< it has restarted with its disk, and waits for `has_joined`
 };
 
 /// The answer to a poll. All that it says is durable.
@@ -217,6 +229,21 @@ struct restored_share {
 
 using host_message =
     std::variant<poll, report, search, referral, call, answer, claim, restored_share>;
+
+/// Set in the number of a poll or the ID of a call, if the sender reads `since` fields.
+inline constexpr std::uint64_t extended_mark = std::uint64_t{1} << 63U;
+
+/// Leaves out the `since` fields unless the receiver is known to read them. An older host would
+/// ignore the whole message.
+inline byte_string encode_message(host_message const& m) {
+    bool is_extended = false;
+    if (auto const* const p = std::get_if<poll>(&m)) is_extended = p->is_extended;
+    if (auto const* const r = std::get_if<report>(&m)) is_extended = extended_mark <= r->id.number;
+    if (auto const* const a = std::get_if<answer>(&m)) is_extended = extended_mark <= a->id;
+    writer out;
+    codecs::write_whole(out, m, is_extended ? 2 : 1);
+    return {out.view().begin(), out.view().end()};
+}
 
 /// What a pure part of the catalog asks its shell to do.
 struct effects {

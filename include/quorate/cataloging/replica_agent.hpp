@@ -91,7 +91,7 @@ public:
         replica_report r{group, replica_state::busy, image->store,
                          image->log.contents().identity.cluster};
         add_configuration(*image, r);
-        if (view->running) add_status(view->running->status(), image->log.bytes(), r);
+        if (view->running) add_status(view->running->status(), *image, r);
         else if (view->has_stopped)
             r.state = is_suspended(group) ? replica_state::suspended : replica_state::stopped;
         return r;
@@ -155,18 +155,24 @@ private:
             r.seats = old->seats;
             r.quorum = old->quorum;
             r.has_target = old->has_target;
+            r.vacant = old->vacant;
+            r.joint_quorum = old->joint_quorum;
         } else if (auto const c = formats::decode(stored.back().payload.view())) {
             formats::describe(*c, r);
         }
     }
-    static void add_status(node_status const& s, std::uint64_t log_bytes, replica_report& r) {
-        bool const is_current = s.leader && !hosting::is_lagging(s) && !s.repairs;
+    static void add_status(node_status const& s, hosting::group_image const& image,
+                           replica_report& r) {
+        r.follows = s.leader && !s.repairs;
+        if (!s.leader) r.log_end = image.log.id_at(image.log.last());
+        bool const is_current = *r.follows && !hosting::is_lagging(s);
         r.state = is_current ? replica_state::current : replica_state::running;
         r.is_committed = s.configured_at == r.configured.index && s.configured_at <= s.commit;
         r.has_old_address = hosting::outdated_address(s) != nullptr;
         if (!s.is_leader() || !s.office_began) return;
         r.leads = s.term;
-        auto const bytes = s.snapshots.bytes + log_bytes;
+        r.is_exposed = s.exposed;
+        auto const bytes = s.snapshots.bytes + image.log.bytes();
         auto const unit = std::max<std::uint64_t>(std::bit_floor(bytes) / 4, 16U << 10U);
         r.bytes = (bytes / unit + 1) * unit;
     }

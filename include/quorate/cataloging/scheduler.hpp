@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cassert>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -66,6 +67,7 @@ public:
     std::set<group_id> const& troubled() const { return troubled_; }
     /// Precondition: the group is in `troubled()`. The code is set if waiting is unlikely to help.
     failure trouble_of(group_id group) const {
+        assert(troubled_.contains(group));
         auto const& e = entries_.at(group);
         if (auto const s = decide(view_of(group, e)); s.kind == step_kind::obstacle)
             return {s.code, s.why()};
@@ -101,14 +103,16 @@ public:
         if (now < pass_at_ && (cursor_ || passes_due_ == 0)) return;
         if (cursor_ || passes_due_ != 0 || std::exchange(wants_pass_, false)) continue_pass();
     }
-    /// Starts the orders that the limits allow. Repairs go before improvements.
+    /// Starts the orders that the limits allow. Repairs go before improvements, and the weakest
+    /// groups first.
     void start_orders(effects& out) {
         auto const may_move = [&] {
             return moves_.size() < all_.options.moves_max && copied_at_ <= now_ + burst;
         };
         auto const start = [&](group_id g, step const& s) { start_order(g, s, out); };
         for (auto const kind : {step_kind::local, step_kind::repair})
-            if (queue(kind).erase(all_.catalog.group) != 0) take(all_.catalog.group, kind, start);
+            if (queue(kind).erase({0, all_.catalog.group}) != 0)
+                take(all_.catalog.group, kind, start);
         take_while(step_kind::local, start,
                    [&] { return running_ < moves_.size() + local_steps_max; });
         take_while(step_kind::repair, start, may_move);
@@ -160,15 +164,27 @@ private:
         log_id configured{};
         duration changed_at{};
         std::optional<duration> stopped_at{};
+        std::optional<duration> given_up_at{};  ///< if it stays beyond repair until then
         duration retry_at{};
         duration timer{};  ///< its key in `timers_`
         failure error{};
         std::vector<node_id> avoided{};
         std::uint32_t failures = 0;  ///< since it last needed no step
         std::uint32_t orders = 0;    ///< without an outcome
+        std::size_t rank = 0;        ///< its key in `queues_`
     };
+    using step_queue = std::set<std::pair<std::size_t, group_id>>;
 
-    std::set<group_id>& queue(step_kind kind) { return queues_.at(static_cast<std::size_t>(kind)); }
+    /// Lower ranks go first. A repair's rank grows with the failures that its group survives. With
+    /// the same number, a group that has lost a member goes before one that only grows or moves.
+    static std::size_t rank_of(group_view const& g, step const& s) {
+        if (s.kind != step_kind::repair || g.is_catalog()) return 0;
+        bool const is_whole = std::ranges::all_of(g.guide->seats, [&](seat const& member) {
+            return g.health_of(member) == seat_health::working;
+        });
+        return 2 * failures_survived(g) + (is_whole ? 1 : 0);
+    }
+    step_queue& queue(step_kind kind) { return queues_.at(static_cast<std::size_t>(kind)); }
     std::string name_of(group_id g) const {
         return g == all_.catalog.group ? "the catalog: "
                                        : codecs::concat({"group ", g.value, ": "});
@@ -182,6 +198,7 @@ private:
         g.avoided = e.avoided;
         g.is_quiet = e.changed_at + all_.options.stable_after <= now_;
         g.is_long_stopped = e.stopped_at && *e.stopped_at + all_.options.dead_after <= now_;
+        g.may_be_misjudged = now_ < e.given_up_at.value_or(now_);
     }
 
     void continue_pass() {
@@ -225,8 +242,9 @@ private:
         if (next.kind == step_kind::obstacle || e.error) troubled_.insert(group);
         else troubled_.erase(group);
         if (next.kind != step_kind::record && now_ < e.retry_at) next = {};
-        for (auto& q : queues_) q.erase(group);
-        if (next.is_possible()) queue(next.kind).insert(group);
+        for (auto& q : queues_) q.erase({e.rank, group});
+        e.rank = rank_of(g, next);
+        if (next.is_possible()) queue(next.kind).emplace(e.rank, group);
         set_timer(group, e);
         if (is_done && g.replicas.empty() && (!g.record || g.is(group_state::destroyed)))
             entries_.erase(group);
@@ -238,6 +256,8 @@ private:
         if (std::ranges::count(g.replicas, replica_state::stopped, &seen_replica::state) == 0)
             e.stopped_at.reset();
         else if (!e.stopped_at) e.stopped_at = now_;
+        if (!is_beyond_repair(g)) e.given_up_at.reset();
+        else if (!e.given_up_at) e.given_up_at = now_ + times_.silence();
         // After a change, the reports may still show the old members for a moment.
         bool const is_reported = g.guide && (g.leader || e.changed_at + times_.silence() <= now_);
         if (e.orders == 0 && (is_reported || g.is(group_state::destroyed) || now_ < e.retry_at))
@@ -246,6 +266,9 @@ private:
     /// When the loads change, other groups may be worth moving, or find room.
     void count(group_view const& g, entry& e) {
         auto now = share_of(g, e.planned);
+        // A host that refuses the replica would never become ready for its other groups.
+        if (e.error.code == errc::wrong_group || e.error.code == errc::host_full)
+            for (auto& h : now.hosts) h.is_unfilled = false;
         auto const load = [](auto const& h) {
             return std::tuple{h.id, h.is_planned, h.is_preferred};
         };
@@ -255,8 +278,9 @@ private:
     void set_timer(group_id group, entry& e) {
         auto const& o = all_.options;
         timers_.erase({std::exchange(e.timer, duration::max()), group});
-        for (auto const at : {e.retry_at, e.changed_at + o.stable_after,
-                              e.stopped_at ? *e.stopped_at + o.dead_after : now_})
+        for (auto const at :
+             {e.retry_at, e.given_up_at.value_or(now_), e.changed_at + o.stable_after,
+              e.stopped_at ? *e.stopped_at + o.dead_after : now_})
             if (now_ < at) e.timer = std::min(e.timer, at);
         if (e.timer != duration::max()) timers_.emplace(e.timer, group);
     }
@@ -266,7 +290,7 @@ private:
     void take(group_id group, step_kind kind, Begin begin) {
         auto const next = examine(group);
         if (next.kind != kind) return;
-        queue(kind).erase(group);
+        queue(kind).erase({entries_.at(group).rank, group});
         if (auto& e = entries_.at(group); !next.planned.empty()) {
             e.planned = next.planned;
             count(view_of(group, e), e);
@@ -276,14 +300,17 @@ private:
     template <class Begin, class Condition>
     void take_while(step_kind kind, Begin begin, Condition has_room) {
         for (std::size_t i = 0; i < groups_per_call && !queue(kind).empty() && has_room(); ++i)
-            take(*queue(kind).begin(), kind, begin);
+            take(queue(kind).begin()->second, kind, begin);
     }
     void start_order(group_id group, step const& s, effects& out) {
         auto& e = entries_.at(group);
         ++running_;
         e.orders = static_cast<std::uint32_t>(s.hosts.size());
         for (auto const host : s.hosts) orders_[host][++last_order_] = s.what;
-        if (s.kind == step_kind::local) return;
+        if (s.kind == step_kind::local) {
+            if (s.subject) out.lines.push_back({name_of(group) + s.why(), true});
+            return;
+        }
         moves_[group] = change_text(s, view_of(group, e).leader->seats);
         out.lines.push_back({name_of(group) + moves_[group]});
         std::chrono::duration<double> const takes{std::min(
@@ -320,7 +347,7 @@ private:
     bool wants_pass_ = false;
     bool knows_loads_ = false;
 
-    std::array<std::set<group_id>, static_cast<std::size_t>(step_kind::none)> queues_;
+    std::array<step_queue, static_cast<std::size_t>(step_kind::none)> queues_;
     std::map<node_id, order_table> orders_;
     std::map<group_id, std::string> moves_;
     std::uint64_t last_order_;

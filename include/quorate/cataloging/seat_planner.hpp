@@ -4,10 +4,12 @@
 #define QUORATE_CATALOGING_SEAT_PLANNER_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
 #include <quorate/cataloging/creation.hpp>
+#include <quorate/cataloging/margins.hpp>
 #include <quorate/cataloging/situation.hpp>
 #include <tuple>
 #include <utility>
@@ -17,12 +19,14 @@ namespace quorate::inline v1::cataloging {
 
 /// Decides the next membership change of a group (rule: autopilot-never-worsens). Pure.
 ///
-/// Each improvement either spreads the group over more zones, or keeps that and lowers the sum of
-/// the squares of the hosts' loads. Placement therefore settles.
+/// Each improvement achieves one of these, and keeps those before it: writes are in two zones, the
+/// voters share fewer zones, they share fewer machines, and the sum of the squares of the hosts'
+/// loads is lower. Placement therefore settles.
 class seat_planner {
 public:
     /// Precondition: the group has a leader, and no change is unfinished.
-    explicit seat_planner(group_view const& g) : g_{g}, seats_{g.leader->seats} {}
+    explicit seat_planner(group_view const& g)
+        : g_{g}, seats_{seats_of(g)}, rule_{g.all.quorums, seats_, g.leader->quorum} {}
 
     /// The most urgent change that is possible; otherwise the first obstacle, if there is one.
     step next() const {
@@ -37,13 +41,24 @@ public:
     }
 
 private:
+    static void add_vacant_seats(group_view const& g, std::vector<seat>& seats) {
+        for (auto const id : *g.leader->vacant)
+            seats.push_back({.who = {id, {}}, .witness = g.all.host(id).witness()});
+    }
+    /// A majority fills a vacant vote by growing. Other systems repair it like a lost disk.
+    static std::vector<seat> seats_of(group_view const& g) {
+        assert(g.leader && !g.leader->has_target);
+        auto seats = g.leader->seats;
+        if (!g.leader->quorum.empty()) add_vacant_seats(g, seats);
+        return seats;
+    }
     host_view const& host_of(seat const& s) const { return g_.all.host(s.who.id); }
     bool is_majority() const { return g_.leader->quorum.empty(); }
     bool works(seat const& s) const { return g_.health_of(s) == seat_health::working; }
     /// Otherwise each restart of a host would move working voters (rule: autopilot-is-patient).
-    bool is_steady() const {
+    bool is_steady(seat const* leaving = nullptr) const {
         return std::ranges::all_of(seats_, [&](seat const& s) {
-            return g_.health_of(s) == seat_health::failed ||
+            return &s == leaving || g_.health_of(s) == seat_health::failed ||
                    (works(s) && host_of(s).health == host_health::working);
         });
     }
@@ -70,22 +85,54 @@ private:
 
     // ---- zones
 
-    /// The voters other than `leaving` in the zone of that host.
-    std::size_t neighbors(host_view const& h, seat const& leaving) const {
-        return static_cast<std::size_t>(std::ranges::count_if(seats_, [&](seat const& s) {
-            return s.votes && &s != &leaving && !h.record.zone.empty() &&
-                   host_of(s).record.zone == h.record.zone;
-        }));
+    slot_set slot_of(seat const& s) const {
+        return seat_rule::select(seats_, [&](seat const& other) { return &other == &s; });
     }
-    /// Whether the group survives the loss of that host's zone only if the seat is not there.
+    /// The voters other than `leaving` in the zone, or on the machine, of that host.
+    slot_set voters_near(host_view const& h, seat const& leaving,
+                         failure_domain domain = &host_condition::zone) const {
+        return (seats_near(g_.all, seats_, h, domain) & rule_.voters()) - slot_of(leaving);
+    }
+    std::pair<int, int> neighbors(host_view const& h, seat const& leaving) const {
+        return {voters_near(h, leaving).size(),
+                voters_near(h, leaving, &host_condition::machine).size()};
+    }
+    /// Whether the voters `up` survive the loss of that host's zone only if the seat is not there.
+    bool tips_zone(host_view const& h, seat const& moved, slot_set up) const {
+        auto const facts = assume_working(seats_, up | slot_of(moved));
+        auto const zone = voters_near(h, moved);
+        return membership::effect_of_loss(rule_, facts, zone | slot_of(moved)).stops_writes &&
+               !membership::effect_of_loss(rule_, facts, zone).stops_writes;
+    }
     bool tips_zone(host_view const& h, seat const& moved) const {
-        auto const is_up = [&](seat const& s) {
-            return &s != &moved && works(s) &&
-                   (h.record.zone.empty() || host_of(s).record.zone != h.record.zone);
+        return tips_zone(h, moved, seat_rule::select(seats_, [&](seat const& s) {
+                             return g_.health_of(s) != seat_health::failed;
+                         }));
+    }
+    /// In how many zones a write is. The operator of a majority has chosen no particular number.
+    membership::copy_count copies(std::vector<seat> const& seats, seat_rule const& rule) const {
+        return membership::count_copies(rule, rule.voters(),
+                                        seat_rule::select(seats, &seat::witness),
+                                        shared_domains(g_.all, seats), is_majority() ? 2 : 4);
+    }
+    membership::copy_count copies_after(seat const& moved, node_id to) const {
+        auto next = seats_;
+        std::ranges::find(next, moved)->who.id = to;
+        return copies(next, rule_);
+    }
+    /// (rule: autopilot-keeps-copies)
+    bool keeps_copies(seat const& moved, node_id to) const {
+        auto const& h = g_.all.host(to);
+        return shares_zone(h, moved) || voters_near(h, moved).empty() ||
+               !copies_after(moved, to).is_weaker_than(copies(seats_, rule_));
+    }
+    /// The cheap test comes first, because each pass asks this for every group and host.
+    bool adds_copies(seat const& moved, node_id to) const {
+        auto const servers_near = [&](host_view const& h) {
+            return (voters_near(h, moved) - seat_rule::select(seats_, &seat::witness)).size();
         };
-        auto const& quorum = g_.leader->quorum;
-        return !g_.decides(seats_, quorum, is_up) &&
-               g_.decides(seats_, quorum, [&](seat const& s) { return &s == &moved || is_up(s); });
+        return servers_near(g_.all.host(to)) < servers_near(host_of(moved)) &&
+               copies(seats_, rule_).is_weaker_than(copies_after(moved, to));
     }
     bool shares_zone(host_view const& h, seat const& s) const {
         return h.record.zone == host_of(s).record.zone;
@@ -99,7 +146,7 @@ private:
         s.what = {order_kind::change,    g_.group, g_.uuid, g_.leader->store,
                   g_.leader->configured, next};
         for (auto const& m : next) {
-            if (std::ranges::count(seats_, m.who, &seat::who) != 0) continue;
+            if (m.who.store && std::ranges::count(seats_, m.who, &seat::who) != 0) continue;
             s.what.addresses[m.who.id] = host_of(m).record.address;
             s.what.to = m.who.id;
             if (!m.witness) s.bytes += g_.leader->bytes;
@@ -112,13 +159,14 @@ private:
         std::erase(next, leaving);
         return next;
     }
-    /// Gives the seat to the best host of its role for which `fits(host_view const&)` holds
-    /// (rule: autopilot-keeps-roles).
+    /// Gives the seat to the best host of its role for which `fits(node_id, host_view const&)`
+    /// holds (rule: autopilot-keeps-roles).
     template <class Predicate>
     step move(step_kind kind, seat const& from, char const* reason, Predicate fits) const {
         auto next = without(from);
         auto const is_candidate = [&](node_id id, host_view const& h) {
-            return id != from.who.id && h.witness() == from.witness && can_take(id, h) && fits(h);
+            return id != from.who.id && h.witness() == from.witness && can_take(id, h) &&
+                   fits(id, h);
         };
         if (add_seats(g_, next, 1, is_candidate) != 0) return {};
         next.back().votes = from.votes;
@@ -132,11 +180,13 @@ private:
     /// In another system than a majority, a seat's position may stand for its zone.
     template <class Predicate>
     step replace(seat const& from, char const* reason, Predicate fits) const {
-        auto const is_near = [&](host_view const& h) {
+        auto const is_near = [&](node_id, host_view const& h) {
             return !is_majority() && shares_zone(h, from);
         };
         if (auto s = move(step_kind::repair, from, reason, is_near)) return s;
-        return move(step_kind::repair, from, reason, fits);
+        return move(step_kind::repair, from, reason, [&](node_id id, host_view const& h) {
+            return fits(h) && keeps_copies(from, id);
+        });
     }
 
     // ---- what a group needs
@@ -152,25 +202,71 @@ private:
         }
         return blocked;
     }
-    /// A failed member adds nothing to any quorum, so every host is an improvement.
-    step replace_failed(seat const& s) const {
-        auto const& h = host_of(s);
-        auto const* const reason = h.is_lost() ? "is dead"
-                                   : h.is_full ? "is full"
-                                               : "cannot run it";
-        if (auto next = replace(s, reason, [](host_view const&) { return true; })) return next;
-        return {step_kind::obstacle, s.who.id,
-                "has no working replica, and no other host can take one; repair it, or add a host"};
+    /// Only a majority is spread again later, so another system must survive the same zones.
+    step replace_safely(seat const& s) const {
+        auto const& old = host_of(s);
+        auto const* const reason = old.is_unstable ? "keeps failing"
+                                   : old.is_lost() ? "is dead"
+                                   : old.is_full   ? "is full"
+                                                   : "cannot run it";
+        return replace(s, reason, [&](host_view const& h) {
+            return is_majority() || voters_near(h, s).empty() || !tips_zone(h, s, rule_.voters());
+        });
     }
-    /// The host makes an empty replica first, because the change must name the new store.
+    step replace_failed(seat const& s) const {
+        if (auto next = replace_safely(s)) return next;
+        if (auto next = rebuild(s)) return next;
+        auto anywhere = move(
+            step_kind::repair, s,
+            "has failed; until its zone has a host again, one zone can hold all copies of a write",
+            [](node_id, host_view const&) { return true; });
+        bool const is_dead = g_.health_of(s) == seat_health::failed || host_of(s).is_long_full ||
+                             host_of(s).witness() != s.witness;
+        if (anywhere && is_majority() && is_dead) return anywhere;
+        if (auto next = withdraw_preference(s)) return next;
+        return {step_kind::obstacle, s.who.id,
+                anywhere ? "has no working replica, and a move to another zone would make the "
+                           "group less safe; repair it, or add a host in its zone"
+                         : "has no working replica, and no other host can take one; repair it, or "
+                           "add a host"};
+    }
+    /// Deletes a stopped replica, which `readmit` then makes again. An older host would not check
+    /// that it is still stopped (rule: stopped-replicas-are-rebuilt).
+    step rebuild(seat const& s) const {
+        auto const& h = host_of(s);
+        if (h.health != host_health::working || h.is_full || !h.is_extended || g_.lacks(s) ||
+            g_.on(s.who.id)->state != replica_state::stopped)
+            return {};
+        seat_rule const rule{g_.all.quorums, *g_.leader};
+        if (membership::effect_of_loss(rule, present_facts(g_, rule), slot_of(s)).stops_writes)
+            return {};
+        auto next = step::local(
+            {s.who.id}, {order_kind::erase, g_.group, g_.uuid, s.who.store, g_.leader->horizon()});
+        next.what.from = next.subject = s.who.id;
+        next.reason = "cannot run its replica, so that is deleted and made again";
+        return next;
+    }
+    /// Otherwise the host would take the leadership after each start, and crash with it.
+    step withdraw_preference(seat const& s) const {
+        if (!host_of(s).is_unstable || s.priority == 0 || !is_majority() || !has_one_preferred())
+            return {};
+        auto next = seats_;
+        prefer_least_used(g_.all, next);
+        if (!works(*std::ranges::find_if(next, &seat::priority))) return {};
+        return change(step_kind::repair, std::move(next), s.who.id, "keeps failing");
+    }
+    /// The host makes an empty replica first, because the change must name the new store. A seat
+    /// that never had a replica is filled at once, because its host is not ready until then.
     step readmit(seat const& s) const {
         auto const id = s.who.id;
         auto const& h = host_of(s);
-        if (h.health != host_health::working) return {};
-        if (h.witness() != s.witness || (h.is_full && !g_.is_catalog())) return replace_failed(s);
+        bool const is_unfit = h.witness() != s.witness || (h.is_full && !g_.is_catalog());
+        if (h.health != host_health::working && (is_unfit || s.who.store != placeholder_of(s)))
+            return {};
+        if (is_unfit) return replace_failed(s);
         // A replica on a host that is being drained is better than none.
         if ((!g_.avoided.empty() && id == g_.avoided.front()) || !h.is_active())
-            if (auto elsewhere = replace_failed(s); elsewhere.is_possible()) return elsewhere;
+            if (auto elsewhere = replace_safely(s)) return elsewhere;
         if (!g_.on(id)) return step::local({id}, {order_kind::prepare, g_.group});
         auto const* const empty = g_.empty_on(id);
         if (!empty) return {};
@@ -187,7 +283,9 @@ private:
                 return h.witness() == witness && can_take(id, h);
             });
         };
-        auto const left = add(g_.wanted_voters() - voters, false);
+        auto const vacant = g_.leader->vacant->size();
+        auto const missing = g_.wanted_voters() - voters;
+        auto const left = add(vacant != 0 && vacant < missing ? vacant : missing, false);
         auto const witnesses =
             static_cast<std::size_t>(std::ranges::count_if(next, &seat::witness));
         if (left != 0 && witnesses < host_supply{g_.all, g_.wanted_voters()}.witnesses &&
@@ -198,9 +296,32 @@ private:
                     {},
                     "it has fewer replicas than are wanted; add a host, or lower their number"};
         if (next.size() == seats_.size() || !(g_.is_quiet || is_new_catalog())) return {};
+        if (!is_new_catalog() && !growth_keeps_copies(next)) {
+            if (awaits_a_host()) return {};
+            if (!g_.record->is_exact)
+                return {step_kind::obstacle,
+                        {},
+                        "with more replicas, one zone could hold all copies of a write; add a host "
+                        "in another zone, or confirm their number with 'quoratectl replicas'"};
+        }
         if (!g_.is_catalog() && std::ranges::none_of(next, &seat::priority))
             prefer_least_used(g_.all, next);
         return change(step_kind::repair, std::move(next), {}, "it needs more replicas");
+    }
+    /// Exposure is the price of any witness, so it is no reason against adding one.
+    bool growth_keeps_copies(std::vector<seat> const& next) const {
+        auto chosen = seats_;
+        add_vacant_seats(g_, chosen);
+        auto const before = copies(chosen, {g_.all.quorums, chosen, {}});
+        auto after = copies(next, {g_.all.quorums, next, {}});
+        if (next.back().witness) after.while_exposed = before.while_exposed;
+        return !after.is_weaker_than(before);
+    }
+    bool awaits_a_host() const {
+        return std::ranges::any_of(g_.all.hosts, [](auto const& each) {
+            auto const& h = each.second;
+            return h.is_active() && h.health != host_health::working && !h.is_lost();
+        });
     }
     step shrink() const {
         if (!is_majority() || !g_.record->is_exact || !g_.is_quiet ||
@@ -216,18 +337,28 @@ private:
         if (worst.priority != 0 && has_one_preferred()) prefer_least_used(g_.all, next);
         return change(step_kind::repair, std::move(next), {}, "it needs fewer replicas");
     }
-    /// A drain may make the group depend on another zone than before, but not on more zones.
+    /// A seat that does not work adds nothing to a quorum, so it need not wait for the others.
     step drain() const {
-        auto const from = std::ranges::find_if(
-            seats_, [&](seat const& s) { return works(s) && !host_of(s).is_active(); });
-        if (from == seats_.end()) return {};
-        if (!is_steady()) return {};
+        step blocked;
+        for (auto const& s : seats_) {
+            if (host_of(s).record.state == host_state::active ||
+                g_.health_of(s) == seat_health::failed)
+                continue;
+            if (works(s) && !is_steady(&s)) continue;
+            auto next = drain_seat(s);
+            if (next.is_possible()) return next;
+            if (next) blocked = std::move(next);
+        }
+        return blocked;
+    }
+    /// A drain may make the group depend on another zone than before, but not on more zones.
+    step drain_seat(seat const& from) const {
         auto const keeps_zones = [&](host_view const& h) {
-            return !tips_zone(h, *from) || tips_zone(host_of(*from), *from);
+            return !tips_zone(h, from) || tips_zone(host_of(from), from);
         };
-        if (auto next = replace(*from, "is being drained", keeps_zones)) return next;
+        if (auto next = replace(from, "is being drained", keeps_zones)) return next;
         if (!g_.all.is_calm) return {};
-        return {step_kind::obstacle, from->who.id,
+        return {step_kind::obstacle, from.who.id,
                 "is being drained, but no other host can take its replica without making the "
                 "group less safe; add a host in its zone, or lower the number of replicas"};
     }
@@ -249,7 +380,7 @@ private:
         next.what.addresses[s.who.id] = host_of(s).record.address;
         return next;
     }
-    /// Moves a voter to a zone with fewer of them, or else to a host with fewer replicas.
+    /// Moves a voter to a zone or machine with fewer of them, or else to a less loaded host.
     step spread() const {
         std::vector<seat const*> voters;
         for (auto const& s : seats_)
@@ -260,16 +391,20 @@ private:
         for (auto const* const from : voters) {
             auto const& source = host_of(*from);
             auto const before = neighbors(source, *from);
-            auto const is_better = [&](host_view const& h) {
-                auto const after = neighbors(h, *from);
+            auto const is_better = [&](node_id id, host_view const& h) {
                 bool const is_lighter = !g_.is_catalog() && is_uneven(source.replicas, h.replicas);
+                if (h.is_low || (!is_lighter && before == std::pair{0, 0})) return false;
+                auto const after = neighbors(h, *from);
                 // With one or two voters, every host that has one is needed anyway.
-                return !h.is_low && (after < before || (after == before && is_lighter)) &&
-                       (after == 0 || shares_zone(h, *from) || !tips_zone(h, *from));
+                bool const spreads =
+                    (after < before || (after == before && is_lighter)) &&
+                    (after.first == 0 || shares_zone(h, *from) || !tips_zone(h, *from));
+                return (spreads || adds_copies(*from, id)) && keeps_copies(*from, id);
             };
             auto s = move(step_kind::improvement, *from, "has more than its share", is_better);
-            if (s && neighbors(g_.all.host(s.what.to), *from) < before)
-                s.reason = "shares its zone with another member";
+            if (s && (neighbors(g_.all.host(s.what.to), *from) < before ||
+                      adds_copies(*from, s.what.to)))
+                s.reason = "shares its zone or machine with another member";
             if (s) return s;
         }
         return {};
@@ -286,7 +421,8 @@ private:
     }
 
     group_view const& g_;
-    std::vector<seat> const& seats_;
+    std::vector<seat> seats_;
+    seat_rule rule_;
 };
 
 }  // namespace quorate::inline v1::cataloging

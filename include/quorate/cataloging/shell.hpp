@@ -57,6 +57,7 @@ public:
                 if (member_) member_->on_replica(g);
             },
             [this](group_id g) { return member_ ? member_->refuse(g) : failure{}; },
+            [this] { return member_ && member_->may_lack_replicas(); },
             [this] { return member_ && member_->has_catalog(); },
             [this](group_id g, std::vector<first_member> members, quorum const& q, std::uint64_t id,
                    auto op) { create(g, std::move(members), q, id, std::move(op)); },
@@ -113,7 +114,7 @@ private:
         times_ = {
             bounded(o.node.core.heartbeat_interval), bounded(o.node.core.election_timeout), {}};
         times_.call = std::max(2 * bounded(o.node.forward_timeout), 10 * times_.election);
-        first_id_ = o.entropy() / 2;
+        first_id_ = extended_mark + o.entropy() / 4;
         calls_ = call_table{times_};
         if (auto bad = member_.emplace(*replicas_, options_, times_, o.entropy()).open())
             return bad;
@@ -185,7 +186,7 @@ private:
     bool send(std::vector<std::pair<node_id, host_message>> all) {
         bool has_local = false;
         for (auto& [to, m] : all) {
-            if (to != self()) host().over->send_to_host(to, encode_value(m));
+            if (to != self()) host().over->send_to_host(to, encode_message(m));
             else handle(to, m);
             has_local = has_local || to == self();
         }
@@ -429,7 +430,10 @@ private:
         auto const& bound = member_->bound();
         if (bound.catalog.uuid != leading_.first) return;
         controller::start s{
-            self(), name(), times_, {leading_.first, leading_.second, attempts_ << 40U, now()}};
+            self(),
+            name(),
+            times_,
+            {leading_.first, leading_.second, extended_mark + (attempts_ << 40U), now()}};
         if (!all.set.is_surveyed) s.named = bound.hosts;
         if (!decode_value(bound.founding, s.founding)) s.founding.clear();
         controller_.emplace(

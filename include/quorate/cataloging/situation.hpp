@@ -4,30 +4,23 @@
 #define QUORATE_CATALOGING_SITUATION_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <map>
 #include <optional>
 #include <quorate/cataloging/messages.hpp>
+#include <quorate/cataloging/seat_rule.hpp>
 #include <quorate/cataloging/survey.hpp>
 #include <quorate/hosting/placement.hpp>
-#include <quorate/membership/era.hpp>
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
 /// The input and the result of the decisions about a group.
 namespace quorate::inline v1::cataloging {
-
-/// What the catalog needs of the hosts' quorum type. An empty `quorum` is a majority of the voters.
-struct quorum_functions {
-    /// Whether these members can commit and elect. Precondition: `quorum` is not empty.
-    bool (*decides)(byte_string const& quorum, std::vector<node_id> const&) = nullptr;
-    /// Encodes a group's first configuration, or says why it is not lawful.
-    failure (*encode_first)(std::vector<membership::member>, byte_string const& quorum,
-                            membership::era, byte_string& out) = nullptr;
-};
 
 /// What placement depends on, of one host, besides its load.
 struct host_condition {
@@ -38,13 +31,18 @@ struct host_condition {
     bool is_low = false;
     bool is_full = false;
     bool is_long_full = false;  ///< for `dead_after`
+    bool is_unstable = false;   ///< it has kept failing for `dead_after`, even if it responds now
+    bool is_extended = false;   ///< see `host_facts`
     friend bool operator==(host_condition const&, host_condition const&) = default;
 
     bool responds() const { return health <= host_health::starting; }
     bool witness() const { return is_witness(record.store); }
     bool is_active() const { return is_admitted && record.state == host_state::active; }
+    std::string_view zone() const { return record.zone; }
+    std::string_view machine() const { return hosting::machine_of(record.address); }
     bool is_lost() const {
-        return health == host_health::dead || (!responds() && record.state == host_state::gone);
+        return health == host_health::dead || is_unstable ||
+               (!responds() && record.state == host_state::gone);
     }
 };
 
@@ -52,9 +50,10 @@ struct host_view : host_condition {
     // These two count the changes in flight as done.
     std::uint64_t replicas = 0;
     std::uint64_t preferred = 0;  ///< groups whose leadership returns to it
+    duration failed_for{};        ///< see `piloting::failure_timer`
 
     hosting::candidate as_candidate(node_id id) const {
-        return {id, replicas, record.zone, witness()};
+        return {id, replicas, zone(), witness(), machine()};
     }
 };
 
@@ -112,6 +111,7 @@ struct group_view {
     }
     /// Precondition: it has a record.
     std::size_t wanted_voters() const {
+        assert(record);
         return record->replicas != 0 ? record->replicas : all.options.replicas;
     }
     seen_replica const* on(node_id id) const {
@@ -128,11 +128,26 @@ struct group_view {
         return is_catalog() || on(id) || (!h.is_full && h.replicas < h.groups_max);
     }
 
+    /// Whether the last report of its host lacks this member's store.
+    bool lacks(seat const& s) const {
+        auto const* const r = on(s.who.id);
+        return !r || r->store != s.who.store;
+    }
+    /// Whether this member's node runs now, even if it is to be replaced.
+    bool runs(seat const& s) const {
+        return all.host(s.who.id).responds() && !lacks(s) &&
+               on(s.who.id)->state < replica_state::stopped;
+    }
+    /// Whether this member's store exists, or may return with its host.
+    bool may_have_store(seat const& s) const {
+        return all.host(s.who.id).responds() ? !lacks(s) : !all.known.is_gone(s.who.id);
+    }
     seat_health health_of(seat const& s) const {
         auto const& h = all.host(s.who.id);
         auto const* const r = on(s.who.id);
-        if (!h.responds()) return h.is_lost() ? seat_health::failed : seat_health::silent;
-        if (!r || r->store != s.who.store) return seat_health::missing;
+        if (!h.responds() || h.is_unstable)
+            return h.is_lost() ? seat_health::failed : seat_health::silent;
+        if (lacks(s)) return seat_health::missing;
         if (replica_state::stopped <= r->state)
             return is_long_stopped ? seat_health::failed : seat_health::silent;
         if (h.is_full && !is_catalog())
@@ -142,10 +157,9 @@ struct group_view {
     /// Whether the members for which `is_up(seat const&)` holds are a quorum.
     template <class Predicate>
     bool decides(std::vector<seat> const& seats, byte_string const& quorum, Predicate is_up) const {
-        std::vector<node_id> up;
-        for (auto const& s : seats)
-            if (s.votes && is_up(s)) up.push_back(s.who.id);
-        return quorum.empty() ? voters_in(seats) < 2 * up.size() : all.quorums.decides(quorum, up);
+        seat_rule const rule{all.quorums, seats, quorum};
+        auto const up = seat_rule::select(seats, is_up);
+        return rule.commits(up) && rule.elects(up);
     }
     static std::size_t voters_in(std::vector<seat> const& seats) {
         return static_cast<std::size_t>(std::ranges::count_if(seats, &seat::votes));
@@ -162,6 +176,8 @@ struct group_view {
     std::span<node_id const> avoided;  ///< attempts with these hosts have failed, the latest first
     bool is_quiet = true;              ///< its configuration has not changed for `stable_after`
     bool is_long_stopped = false;      ///< a replica has been stopped for `dead_after`
+    /// It has only just seemed beyond repair. Reports of different ages can give that picture.
+    bool may_be_misjudged = false;
 };
 
 /// Steps of one kind wait in one queue, and share a limit.

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <quorate/since.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -33,7 +34,7 @@ enum class host_health : std::uint8_t {
     working,
     starting,  ///< it has responded for less than `stable_after`
     silent,
-    dead,  ///< it has been silent for `dead_after`
+    dead,  ///< it is silent, and has not been working for `dead_after`
 };
 inline bool is_known(host_health e) { return e <= host_health::dead; }
 inline char const* to_string(host_health e) {
@@ -89,13 +90,16 @@ struct catalog_host {
     std::uint64_t replicas = 0;  ///< groups that have it as a member, or are moving to it
     std::uint64_t stored = 0;    ///< replicas on its disk, by its last report
     std::uint64_t leaders = 0;
-    /// The groups, counting the catalog, that would have no quorum if it failed now.
+    /// The groups, counting the catalog, that could stop taking writes if it failed now.
     std::uint64_t needed_by = 0;
+    /// Those of them that could lose acknowledged writes if its disk were destroyed now.
+    since<2, std::uint64_t> sole_copies{};
 };
 
 struct catalog_zone {
     std::string name;
-    std::uint64_t needed_by = 0;  ///< as for a host
+    std::uint64_t needed_by = 0;            ///< as for a host
+    since<2, std::uint64_t> sole_copies{};  ///< likewise
 };
 
 /// A group that the autopilot is changing, or cannot help.
@@ -120,6 +124,8 @@ struct catalog_counts {
     std::uint64_t moves_done = 0;
     std::uint64_t moves_failed = 0;
     std::uint64_t replicas_deleted = 0;
+    /// Live groups that survive less than they would with the best choice of the working hosts.
+    since<2, std::uint64_t> weakened{};
 };
 
 /// What the catalog's leader sees and does. While the phase is `leaderless`, the other fields are
@@ -142,6 +148,8 @@ struct catalog_status {
     catalog_counts groups{};
     std::vector<catalog_note> moves{};     ///< at most `notes_max`
     std::vector<catalog_note> troubles{};  ///< likewise; each says what to do
+    /// False if the leader's program is too old to report `sole_copies` and `weakened`.
+    since<2, bool> has_margins{};
 };
 
 }  // namespace quorate::inline v1

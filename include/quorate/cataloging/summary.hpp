@@ -34,7 +34,8 @@ struct summary {
                          .is_complete = !obstacle && work.is_complete(),
                          .replicas = all.options.replicas,
                          .dead_after = all.options.dead_after,
-                         .groups = counts()};
+                         .groups = counts(),
+                         .has_margins = true};
         add_hosts(s);
         add_notes(s);
         std::tie(s.phase, s.text) = phase_of(s, obstacle);
@@ -98,6 +99,7 @@ private:
         c.leaderless = sums.count(group_condition::leaderless);
         c.lost = sums.count(group_condition::lost);
         c.conflicting = sums.conflicts;
+        c.weakened = sums.weakened;
         return c;
     }
     void add_hosts(catalog_status& s) const {
@@ -111,11 +113,13 @@ private:
                                h.record.zone, h.record.state, h.health,
                                h.responds() ? duration{} : now - c.heard_at, h.witness(), h.is_full,
                                sums.catalogs != 0, sums.members, seen.stored_besides(id, s.group),
-                               sums.leaders, sums.needed_by});
+                               sums.leaders, sums.needed_by, sums.sole_copies});
             if (!h.record.zone.empty()) zones.insert(h.record.zone);
         }
-        auto const& needed = work.sums().zones;
-        for (auto const& z : zones) s.zones.push_back({z, needed.contains(z) ? needed.at(z) : 0});
+        for (auto const& z : zones) {
+            auto const count = [&](auto const& sums) { return sums.contains(z) ? sums.at(z) : 0; };
+            s.zones.push_back({z, count(work.sums().zones), count(work.sums().sole_copy_zones)});
+        }
     }
     void add_notes(catalog_status& s) const {
         auto const add = [&](std::vector<catalog_note>& notes, group_id g, std::string text) {
@@ -166,7 +170,13 @@ private:
                 return codecs::concat(
                     {"host ", h.id.value,
                      " is silent; unless it returns, its replicas are replaced in ",
-                     piloting::time_text(std::max(s.dead_after - h.silent_for, {}))});
+                     piloting::time_text(std::max(s.dead_after - all.host(h.id).failed_for, {}))});
+        for (auto const& h : s.hosts)
+            if (h.health == host_health::starting && all.host(h.id).is_unstable)
+                return codecs::concat(
+                    {"host ", h.id.value,
+                     " keeps failing, so it counts as dead until it has responded for ",
+                     piloting::time_text(all.options.stable_after)});
         for (auto const& h : s.hosts)
             if (h.health == host_health::starting)
                 return codecs::concat({"waiting until host ", h.id.value, " has responded for ",

@@ -5,9 +5,11 @@
 
 #include <algorithm>
 #include <array>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <quorate/cataloging/margins.hpp>
 #include <quorate/cataloging/situation.hpp>
 #include <quorate/cataloging/status.hpp>
 #include <string>
@@ -37,13 +39,17 @@ struct group_share {
         bool is_preferred = false;
         bool leads = false;
         bool is_needed = false;
-        bool is_awaited = false;  ///< the group waits for a new replica there
+        bool is_awaited = false;   ///< the group waits for a new replica there
+        bool is_unfilled = false;  ///< the group runs, and this host's vote has no replica
+        bool has_sole_copy = false;
     };
     group_condition condition = group_condition::fine;
     bool has_conflict = false;
     bool is_catalog = false;
     std::vector<of_host> hosts{};
     std::vector<std::string> needed_zones{};
+    std::vector<std::string> sole_copy_zones{};
+    bool is_weakened = false;
 
     of_host& at(node_id id) {
         auto const found = std::ranges::find(hosts, id, &of_host::id);
@@ -65,27 +71,75 @@ inline group_condition condition_of(group_view const& g) {
         seats, [&](seat const& s) { return s.votes && g.health_of(s) == seat_health::working; }));
     if (working == 0 && !g.leader) return leaderless;
     auto const wanted = g.guide->quorum.empty() ? g.wanted_voters() : 0;
-    return working < std::max(wanted, group_view::voters_in(seats)) ? degraded : fine;
+    auto const votes = group_view::voters_in(seats) + g.guide->vacant->size();
+    return working < std::max(wanted, votes) ? degraded : fine;
 }
 
-/// Adds the hosts and zones without which the group would have no quorum of working members. A
-/// group that has lost its quorum needs all that are left. Precondition: it has a guide.
-inline void add_needs(group_view const& g, group_share& out) {
+/// Adds what the loss of each host and zone would do. A group that has lost its quorum needs all
+/// that are left, even silent ones. Precondition: it has a guide.
+inline void add_margins(group_view const& g, group_share& out) {
+    assert(g.guide);
     auto const& seats = g.guide->seats;
-    auto const zone_of = [&](seat const& s) -> auto& { return g.all.host(s.who.id).record.zone; };
-    auto const survives = [&](auto has_failed) {
-        return g.decides(seats, g.guide->quorum, [&](seat const& s) {
-            return !has_failed(s) && g.health_of(s) == seat_health::working;
-        });
+    seat_rule const rule{g.all.quorums, *g.guide};
+    auto const facts = present_facts(g, rule);
+    auto const stored =
+        seat_rule::select(seats, [&](seat const& s) { return g.may_have_store(s); });
+    bool const has_stopped = membership::effect_of_loss(rule, facts, {}).stops_writes;
+    auto const judged =
+        rule.voters() &
+        (has_stopped ? stored : seat_rule::select(seats, [&](seat const& s) { return g.runs(s); }));
+    // Without a leader's report, any voters that have their disks may have made the last write.
+    auto earlier = assume_working(seats, stored);
+    earlier.newest.emplace();
+    auto const effect_of = [&](slot_set lost) {
+        auto effect = membership::effect_of_loss(rule, facts, lost);
+        if (has_stopped && !g.leader &&
+            membership::effect_of_loss(rule, earlier, lost).loses_writes)
+            effect.loses_writes = true;
+        return effect;
     };
+    slot_set in_judged_zones;
     for (auto const& s : seats) {
-        if (!s.votes || seat_health::lagging < g.health_of(s)) continue;
-        out.at(s.who.id).is_needed = !survives([&](seat const& other) { return &other == &s; });
-        auto const& zone = zone_of(s);
-        if (!zone.empty() && std::ranges::count(out.needed_zones, zone) == 0 &&
-            !survives([&](seat const& other) { return zone_of(other) == zone; }))
-            out.needed_zones.push_back(zone);
+        auto const own = seat_rule::select(seats, [&](seat const& other) { return &other == &s; });
+        if ((own & judged).empty()) continue;
+        auto const alone = effect_of(own);
+        out.at(s.who.id).is_needed = alone.stops_writes || alone.loses_writes;
+        out.at(s.who.id).has_sole_copy = alone.loses_writes;
+        auto const& host = g.all.host(s.who.id);
+        auto const zone = seats_near(g.all, seats, host) - in_judged_zones;
+        if (zone.empty()) continue;
+        in_judged_zones = in_judged_zones | zone;
+        auto const together = effect_of(zone);
+        if (together.stops_writes || together.loses_writes)
+            out.needed_zones.push_back(host.record.zone);
+        if (together.loses_writes) out.sole_copy_zones.push_back(host.record.zone);
     }
+    out.is_weakened =
+        !g.is_catalog() && !g.guide->has_target && is_weakened(g, rule, facts.committing);
+}
+
+/// Adds the members, and the hosts that must not become ready yet. Precondition: it has a guide.
+inline void add_members(group_view const& g, group_share& out) {
+    assert(g.guide);
+    auto const& guide = *g.guide;
+    bool const has_quorum = g.leader || may_elect(g, [&](seat const& s) { return g.runs(s); });
+    // The next host to be wiped may have the last other copy.
+    bool const may_heal = g.may_be_misjudged || !is_beyond_repair(g);
+    for (auto const& s : guide.seats) {
+        auto& h = out.at(s.who.id);
+        bool const is_new = guide.has_target && !s.votes;
+        // An older host does not report which votes are vacant.
+        bool const is_readmitted = is_new && (std::ranges::count(*guide.vacant, s.who.id) != 0 ||
+                                              !g.all.host(guide.host).is_extended);
+        h.is_member = true;
+        h.is_awaited = may_heal && (g.lacks(s) || !guide.is_committed || is_new);
+        h.is_unfilled = has_quorum && ((s.votes && g.lacks(s)) || is_readmitted);
+    }
+    if (guide.has_target ||
+        (guide.quorum.empty() && g.wanted_voters() <= group_view::voters_in(guide.seats)))
+        return;
+    for (auto const id : *guide.vacant)
+        out.at(id).is_unfilled = has_quorum && g.all.host(id).is_active();
 }
 
 /// `planned` are the members after the change in flight; empty if there is none.
@@ -98,25 +152,14 @@ inline group_share share_of(group_view const& g, std::vector<seat> const& planne
     for (auto const& s : future) {
         if (s.leaves) continue;
         out.at(s.who.id).is_planned = true;
+        out.at(s.who.id).is_unfilled = !g.guide && g.is(group_state::live) && !s.who.store;
         if ((preferred ? preferred->priority : 0) < s.priority) preferred = &s;
     }
     if (preferred) out.at(preferred->who.id).is_preferred = true;
     if (!g.guide) return out;
     if (g.leader) out.at(g.leader->host).leads = true;
-    auto const may_vote = [&](seat const& s) { return g.health_of(s) <= seat_health::lagging; };
-    bool const has_quorum = g.leader || g.decides(g.guide->seats, g.guide->quorum, may_vote);
-    // Silent members may return, and the next host to be wiped may have the last other copy.
-    bool const may_heal =
-        has_quorum || g.decides(g.guide->seats, g.guide->quorum, [&](seat const& s) {
-            return g.health_of(s) != seat_health::missing && !g.all.known.is_gone(s.who.id);
-        });
-    for (auto const& s : g.guide->seats) {
-        auto& h = out.at(s.who.id);
-        h.is_member = true;
-        h.is_awaited = may_heal && (g.health_of(s) == seat_health::missing ||
-                                    !g.guide->is_committed || (g.guide->has_target && !s.votes));
-    }
-    add_needs(g, out);
+    add_members(g, out);
+    add_margins(g, out);
     return out;
 }
 
@@ -129,6 +172,8 @@ struct tally {
         std::uint64_t needed_by = 0;
         std::uint64_t awaited_by = 0;
         std::uint64_t catalogs = 0;
+        std::uint64_t unfilled = 0;
+        std::uint64_t sole_copies = 0;
     };
 
     /// Also updates the loads in `all.hosts`.
@@ -142,8 +187,10 @@ struct tally {
 
     std::map<node_id, of_host> hosts;
     std::map<std::string, std::uint64_t> zones;  ///< the groups that need each
-    std::array<std::uint64_t, 6> conditions{};   ///< that of `fine` has no meaning
+    std::map<std::string, std::uint64_t> sole_copy_zones;
+    std::array<std::uint64_t, 6> conditions{};  ///< that of `fine` has no meaning
     std::uint64_t conflicts = 0;
+    std::uint64_t weakened = 0;
 
 private:
     /// `sign` is 1 or -1, modulo 2^64.
@@ -152,10 +199,14 @@ private:
         count_if(!s.is_catalog, conditions[static_cast<std::size_t>(s.condition)]);
         count_if(s.has_conflict, conflicts);
         for (auto const& zone : s.needed_zones) zones[zone] += sign;
+        for (auto const& zone : s.sole_copy_zones) sole_copy_zones[zone] += sign;
+        count_if(s.is_weakened, weakened);
         for (auto const& h : s.hosts) {
             auto& sums = hosts[h.id];
             count_if(h.is_needed, sums.needed_by);
             count_if(h.is_awaited, sums.awaited_by);
+            count_if(h.is_unfilled, sums.unfilled);
+            count_if(h.has_sole_copy, sums.sole_copies);
             count_if(h.is_member || h.is_planned, s.is_catalog ? sums.catalogs : sums.members);
             if (s.is_catalog) continue;
             count_if(h.leads, sums.leaders);

@@ -38,6 +38,8 @@ struct catalog_hooks {
     /// Why this host must not run a replica of the group; none if it may. The code
     /// no_configuration concerns the whole host, and is not logged for each group.
     std::function<failure(group_id)> refuse;
+    /// Whether groups that were created during this host's absence may still lack a replica here.
+    std::function<bool()> may_lack_replicas;
 
     /// Whether groups are created and destroyed through the following functions.
     std::function<bool()> is_in_charge;

@@ -302,8 +302,11 @@ private:
         if (state_ != run_state::running) return;
         catch_up_.step([this](auto... range) { return board_.replicas(range...); },
                        options_.clock.now());
-        board_.update([&](host_status& s) { s.is_catching_up = !catch_up_.is_complete(); });
+        board_.update([&](host_status& s) {
+            s.is_catching_up = !catch_up_.is_complete() || may_lack_replicas();
+        });
     }
+    bool may_lack_replicas() const { return catalog_ && catalog_->may_lack_replicas(); }
     void check_exposure(instant now) {
         auto const news = exposure_.step(links_->exposed_groups(), now);
         board_.update([&](host_status& s) { s.exposed_time = exposure_.total(); });
@@ -358,7 +361,9 @@ private:
     void on_progress() {
         if (state_ == run_state::starting && replicas_->opening() == 0) {
             catch_up_.restart(options_.clock.now());
-            board_.update([&](host_status& s) { s.is_catching_up = replicas_->nodes() != 0; });
+            board_.update([&](host_status& s) {
+                s.is_catching_up = replicas_->nodes() != 0 || may_lack_replicas();
+            });
             enter(run_state::running);
             end_call(opener_, {});
         } else if (hand_over_timer_ && replicas_->handing_over() == 0) {

@@ -101,6 +101,7 @@ struct host_status {
     disk_status disk{};
     std::size_t lagging = 0;
     /// Its replicas have not all caught up since it was opened, or cut off from all other hosts.
+    /// With a catalog, that includes the groups that were created while it was down.
     bool is_catching_up = false;
     std::string program_version{};        ///< see `node_status`
     std::size_t repairing = 0;            ///< replicas that cannot vote until their log is repaired

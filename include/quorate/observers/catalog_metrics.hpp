@@ -52,6 +52,17 @@ inline void put_catalog_hosts(exposition& out, catalog_status const& now) {
     out.gauge("quorate_catalog_needed_zones",
               "Number of zones whose failure would stop a group or the catalog now.",
               count(now.zones, is_needed));
+    if (!*now.has_margins) return;
+    auto const has_sole_copy = [](auto const& each) { return *each.sole_copies != 0; };
+    out.gauge("quorate_catalog_sole_copy_hosts",
+              "Number of hosts whose destruction could lose acknowledged writes now.",
+              count(now.hosts, has_sole_copy));
+    out.gauge("quorate_catalog_sole_copy_zones",
+              "Number of zones whose destruction could lose acknowledged writes now.",
+              count(now.zones, has_sole_copy));
+    out.gauge("quorate_catalog_weakened_groups",
+              "Number of groups that survive less than the working hosts allow.",
+              *now.groups.weakened);
 }
 
 /// Writes the metrics of `catalog::status()`; nothing for a host without a catalog. All hosts have

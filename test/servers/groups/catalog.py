@@ -330,6 +330,7 @@ def witness(f: Fleet, _: argparse.Namespace) -> None:
     await_members(1, 2, 3)
     f.kill(2)
     f.write(range(1, GROUPS + 1))
+    until("the warning", lambda: "only copies of a write: host 3" in f.ctl("autopilot"))
     start(4)
     await_members(1, 3, 4)
     start(5)

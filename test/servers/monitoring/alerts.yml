@@ -416,7 +416,15 @@ tests:
       - {series: 'quorate_catalog_groups_in_trouble{job="quorate-2", trouble="lost"}', values: '2x70'}
       - {series: 'quorate_catalog_phase{job="quorate-3", phase="working"}', values: '1x70'}
       - {series: 'quorate_catalog_groups_in_trouble{job="quorate-3", trouble="degraded"}', values: '9x70'}
+      - {series: 'quorate_catalog_weakened_groups{job="quorate-2"}', values: '4x70'}
+      - {series: 'quorate_catalog_weakened_groups{job="quorate-3"}', values: '9x30 0x40'}
     alert_rule_test:
+      - {eval_time: 25m, alertname: QuorateGroupsWeakened}
+      - eval_time: 65m
+        alertname: QuorateGroupsWeakened
+        exp_alerts:
+          - exp_labels: {job: quorate-2, severity: ticket}
+            exp_annotations: {summary: "quorate-2: 4 groups survive less than the hosts allow; run quoratectl autopilot"}
       - {eval_time: 4m, alertname: QuorateCatalogInactive}
       - {eval_time: 55m, alertname: QuorateCatalogWaits}
       - {eval_time: 4m, alertname: QuorateGroupsUnavailable}

@@ -52,4 +52,12 @@ BOOST_AUTO_TEST_CASE(a_witness_takes_only_the_place_of_a_server_that_does_not_ex
     BOOST_TEST((s.next().code == errc::host_full));
 }
 
+BOOST_AUTO_TEST_CASE(a_lost_host_gets_only_a_seat_that_no_other_can_fill) {
+    scene s{"--w-", {}};
+    s.host(2).health = host_health::dead;
+    BOOST_TEST(s.planned() == (ids{1, 3, 4}));
+    s.host(3).health = host_health::dead;
+    BOOST_TEST(s.planned() == (ids{1, 2, 4}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -44,12 +44,12 @@ struct scene {
             char const z = zones[id - 1];
             auto& h = host(id);
             h.record = {{z == 'w' ? witness_mark : 5, id},
-                        "h:" + std::to_string(id),
+                        "127.0.0.1:" + std::to_string(id),
                         z == '-' ? "" : std::string(1, z),
                         1};
             h.health = host_health::working;
             h.groups_max = 1000;
-            h.is_admitted = true;
+            h.is_admitted = h.is_extended = true;
         }
         record({members.empty() ? group_state::creating : group_state::live, base});
         std::vector<seat> seats;
@@ -83,6 +83,18 @@ struct scene {
         return replicas.emplace_back(seen_replica{
             {seven, replica_state::running, {host(id).record.store.high, 100 + id}, cluster},
             {id}});
+    }
+    /// Leaves this member's vote unfilled.
+    void vacate(std::uint64_t id) {
+        wipe(id);
+        std::erase_if(on(1).seats, [&](seat const& s) { return s.who.id.value == id; });
+        on(1).vacant->push_back({id});
+    }
+    /// Gives each of these hosts one vote, in a system that is not a majority.
+    void use_thresholds(ids const& voters, thresholds needed) {
+        std::vector<quorums::weight_of> weights;
+        for (auto const id : voters) weights.push_back({{id}, 1});
+        on(1).quorum = formats::bytes_of(any_system{weighted::make(weights, needed).value()});
     }
     group_view view() const { return {all, seven, replicas}; }
     step next() const { return decide(view()); }

@@ -86,4 +86,30 @@ BOOST_FIXTURE_TEST_CASE(the_loads_become_known_although_no_pass_is_the_last, rep
     BOOST_TEST((work.knows_loads() && !work.is_complete()));
 }
 
+BOOST_FIXTURE_TEST_CASE(the_weakest_groups_go_first, repairs) {
+    all.options.moves_max = 1;
+    all.known.groups.assign({{1, 1}, {group_state::live, base, 4}});
+    host(5) = host(4);
+    for (auto r : scene{"----", {1, 2, 4}}.replicas) {
+        r.group = {1};
+        r.cluster.low = base.low + 1;
+        answer_poll(seen, r.host.value, {.replicas = {report_of(r)}});
+    }
+    work.advance(0s);
+    BOOST_REQUIRE(moves_at(1min) == 1);
+    BOOST_TEST(work.moves().begin()->first.value == 2U);
+    all.options.moves_max = 10;
+    BOOST_TEST(moves_at(1min) == 10U);
+}
+
+// The last report of the remaining member may be from before a move.
+BOOST_FIXTURE_TEST_CASE(a_wiped_host_still_waits_for_a_group_that_has_only_just_seemed_lost,
+                        repairs) {
+    for (std::uint64_t const id : {1U, 2U}) answer_poll(seen, id, {.replicas = {{seven}}});
+    work.advance(1min);
+    BOOST_TEST(work.sums().host({1}).awaited_by == 1U);
+    work.advance(1min + times.silence());
+    BOOST_TEST(work.sums().host({1}).awaited_by == 0U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -114,4 +114,92 @@ BOOST_AUTO_TEST_CASE(zones_come_before_loads_and_loads_before_leaders) {
     BOOST_TEST(!s.next());
 }
 
+// (rule: autopilot-keeps-copies)
+BOOST_AUTO_TEST_CASE(only_a_dead_voter_of_a_majority_leaves_all_copies_in_one_zone) {
+    scene s{"abca"};
+    s.wipe(3);
+    s.host(3).record.state = host_state::draining;
+    BOOST_TEST(s.orders(order_kind::prepare, 3));
+    s.host(3).health = host_health::dead;
+    BOOST_TEST(s.planned() == (ids{1, 2, 4}));
+    BOOST_TEST(s.next().why().ends_with("one zone can hold all copies of a write"));
+
+    scene other{"abcda", {1, 2, 3, 4}};
+    other.use_thresholds({1, 2, 3, 4}, {2, 3});
+    other.host(4).health = host_health::dead;
+    BOOST_TEST((other.next().kind == step_kind::obstacle));
+    other.host(5).record.zone = "e";
+    BOOST_TEST(other.planned() == (ids{1, 2, 3, 5}));
+}
+
+BOOST_AUTO_TEST_CASE(a_vote_returns_with_its_zone_even_if_the_witness_is_there) {
+    scene s{"aawb"};
+    s.host(3).record.zone = "b";
+    BOOST_TEST(s.planned() == (ids{1, 3, 4}));
+    BOOST_TEST(scene("aaabb", {1, 2, 3, 4}).planned() == (ids{1, 2, 4, 5}));
+}
+
+BOOST_AUTO_TEST_CASE(growth_into_one_zone_needs_the_operator) {
+    scene s{"aba", {1, 2}};
+    BOOST_TEST((s.next().kind == step_kind::obstacle));
+    s.record({group_state::live, base, 3, true});
+    BOOST_TEST(s.planned() == (ids{1, 2, 3}));
+    BOOST_TEST(scene("abw", {1, 2}).planned() == (ids{1, 2, 3}));
+}
+
+BOOST_AUTO_TEST_CASE(a_vacant_vote_is_filled_again) {
+    scene s{"aba"};
+    s.vacate(3);
+    BOOST_TEST(s.planned() == (ids{1, 2, 3}));
+
+    scene other{"----", {1, 2, 3, 4}};
+    other.use_thresholds({1, 2, 3, 4}, {2, 3});
+    other.vacate(4);
+    BOOST_TEST(other.orders(order_kind::prepare, 4));
+    other.add(4);
+    BOOST_TEST(other.planned() == (ids{1, 2, 3, 4}));
+}
+
+BOOST_AUTO_TEST_CASE(voters_avoid_a_shared_machine_even_within_a_zone) {
+    for (auto const& members : {ids{}, ids{1, 2, 3}}) {
+        scene s{"aaaa", members};
+        s.host(1).record.address = "one:1";
+        s.host(2).record.address = "one:2,other:2";
+        s.host(2).replicas = 1;
+        s.host(4).replicas = 100;
+        BOOST_TEST(s.planned() == (ids{1, 3, 4}));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_drain_moves_a_seat_that_does_not_work) {
+    for (auto const health : {host_health::working, host_health::starting, host_health::silent}) {
+        scene s{"----"};
+        s.host(3).record.state = host_state::draining;
+        s.host(3).health = health;
+        s.host(3).is_full = health == host_health::working;
+        BOOST_TEST(s.planned() == (ids{1, 2, 4}));
+    }
+}
+
+// (rule: stopped-replicas-are-rebuilt)
+BOOST_AUTO_TEST_CASE(a_stopped_replica_is_rebuilt_in_place_while_the_others_work) {
+    scene s{"---"};
+    s.on(3).state = replica_state::stopped;
+    auto const later = [&] {
+        auto g = s.view();
+        g.is_long_stopped = true;
+        return decide(g);
+    };
+    BOOST_TEST(!s.next());
+    auto const o = later().what;
+    BOOST_TEST((o.what == order_kind::erase && may_delete(o, s.on(3))));
+    s.host(3).is_extended = false;
+    BOOST_TEST(!later().is_possible());
+    s.host(3).is_extended = true;
+    s.on(2).state = replica_state::running;
+    BOOST_TEST(!later().is_possible());
+    s.on(3).state = replica_state::running;
+    BOOST_TEST(!may_delete(o, s.on(3)));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_CATALOG_PAGE_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/cataloging/status.hpp>
@@ -33,6 +34,7 @@ inline std::string needed_hosts(catalog_status const& s) {
 
 /// Precondition: the status is complete.
 inline page_verdict tolerance_verdict(catalog_status const& s) {
+    assert(s.is_complete);
     auto const hosts = needed_hosts(s);
     auto const zones = needed_list(s.zones, "zone", [](catalog_zone const& z) { return z.name; });
     auto const degraded = s.groups.degraded == 0
@@ -42,7 +44,7 @@ inline page_verdict tolerance_verdict(catalog_status const& s) {
     if (!hosts.empty())
         return {severity::warning, "One more failure can stop groups",
                 degraded + "Do not stop " + hosts + "."};
-    bool const is_well = degraded.empty() && s.troubles.empty() &&
+    bool const is_well = degraded.empty() && s.troubles.empty() && *s.groups.weakened == 0 &&
                          s.phase != catalog_phase::paused && s.phase != catalog_phase::halted;
     return {is_well ? severity::good : severity::warning,
             zones.empty() && !s.zones.empty() ? "Any one host or zone may fail"
@@ -119,6 +121,7 @@ inline html catalog_section(catalog_status const& s) {
                                           {"Being destroyed", g.destroying},
                                           {"Without a leader", g.leaderless},
                                           {"Without any replica", g.lost},
+                                          {"Weaker than the hosts allow", *g.weakened},
                                           {"With a second copy", g.conflicting}})
             if (count != 0) facts += fact("", name, count);
         notes += note_table("Needs an operator", s.troubles);
@@ -148,13 +151,17 @@ struct load_cells {
     std::uint64_t leaders = 0;
     std::uint64_t needed_by = 0;
     bool is_judged = false;  ///< it responds, and the status is complete
+    std::uint64_t sole_copies = 0;
 
     html markup() const {
-        auto const may_fail =
-            !is_judged       ? html{}
-            : needed_by == 0 ? html{"May fail"}
-                             : state_label(severity::warning,
-                                           "Needed by " + counted(needed_by, "group", "groups"));
+        auto may_fail = !is_judged ? html{}
+                        : needed_by == 0
+                            ? html{"May fail"}
+                            : state_label(severity::warning,
+                                          "Needed by " + counted(needed_by, "group", "groups"));
+        if (is_judged && sole_copies != 0)
+            may_fail += html{"<small>May have the only copies of writes in {}</small>",
+                             counted(sole_copies, "group", "groups")};
         return html{
             "<td class='number' data-label='Replicas'>{}</td><td class='number' "
             "data-label='Leaders'>{}</td><td class='address'>{}</td>",
@@ -178,11 +185,11 @@ inline html catalog_host_name(catalog_host const& h, node_id own, node_id leader
 inline html zone_rows(catalog_zone const& zone, catalog_status const& s, node_id own,
                       bool has_tls) {
     html rows;
-    load_cells sum{.needed_by = zone.needed_by};
+    load_cells sum{.needed_by = zone.needed_by, .sole_copies = zone.sole_copies};
     for (auto const& h : s.hosts) {
         if (h.zone != zone.name) continue;
         load_cells const load{h.replicas, h.leaders, h.needed_by,
-                              s.is_complete && h.health < host_health::silent};
+                              s.is_complete && h.health < host_health::silent, h.sole_copies};
         rows += html{"<tr><th scope='row'>{}</th><td class='health'>{}</td>{}</tr>\n",
                      catalog_host_name(h, own, s.leader, has_tls), health_label(h), load.markup()};
         sum.replicas += h.replicas;

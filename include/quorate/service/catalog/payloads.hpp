@@ -57,10 +57,12 @@ struct listed_host {
     std::uint64_t silent_ms = 0;
     bool witness = false, full = false, catalog = false;
     std::uint64_t replicas = 0, stored = 0, leaders = 0, needed_by = 0;
+    number sole_copies{};
 };
 struct listed_zone {
     std::string name{};
     std::uint64_t needed_by = 0;
+    number sole_copies{};
 };
 struct group_note {
     number group{};
@@ -69,6 +71,7 @@ struct group_note {
 struct group_counts {
     std::uint64_t creating = 0, live = 0, destroying = 0, destroyed = 0;
     std::uint64_t degraded = 0, leaderless = 0, lost = 0, conflicting = 0, moving = 0;
+    number weakened{};
 };
 
 /// GET /v1/catalog. See `catalog_status`.

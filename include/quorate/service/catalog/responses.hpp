@@ -29,6 +29,9 @@ inline payloads::catalog_overview to_message(catalog_status const& s) {
     auto const ms = [](duration d) {
         return static_cast<std::uint64_t>(d / std::chrono::milliseconds{1});
     };
+    auto const if_known = [&](std::uint64_t n) {
+        return *s.has_margins ? payloads::number{n} : payloads::number{};
+    };
     auto const& g = s.groups;
     payloads::catalog_overview m{
         .phase = to_string(s.phase),
@@ -39,7 +42,7 @@ inline payloads::catalog_overview to_message(catalog_status const& s) {
         .replicas = s.replicas,
         .dead_after_ms = ms(s.dead_after),
         .groups = {g.creating, g.live, g.destroying, g.destroyed, g.degraded, g.leaderless, g.lost,
-                   g.conflicting, g.moving},
+                   g.conflicting, g.moving, if_known(g.weakened)},
         .moves_done = g.moves_done,
         .moves_failed = g.moves_failed,
         .replicas_deleted = g.replicas_deleted};
@@ -47,8 +50,9 @@ inline payloads::catalog_overview to_message(catalog_status const& s) {
         m.hosts.push_back({h.id.value, text_or_null(h.address), text_or_null(h.client_address),
                            text_or_null(h.admin_address), text_or_null(h.zone), to_string(h.state),
                            to_string(h.health), ms(h.silent_for), h.witness, h.is_full,
-                           h.has_catalog, h.replicas, h.stored, h.leaders, h.needed_by});
-    for (auto const& z : s.zones) m.zones.push_back({z.name, z.needed_by});
+                           h.has_catalog, h.replicas, h.stored, h.leaders, h.needed_by,
+                           if_known(h.sole_copies)});
+    for (auto const& z : s.zones) m.zones.push_back({z.name, z.needed_by, if_known(z.sole_copies)});
     for (auto const& n : s.moves) m.moves.push_back({number_or_null(n.group.value), n.text});
     for (auto const& n : s.troubles) m.troubles.push_back({number_or_null(n.group.value), n.text});
     return m;

@@ -7,11 +7,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <quorate/membership/failure_margin.hpp>
+#include <quorate/quorums/flexible.hpp>
 #include <quorate/service/catalog/payloads.hpp>
 #include <quorate/service/planning/survey.hpp>
 #include <quorate/service/planning/voters.hpp>
 #include <string>
 #include <utility>
+#include <vector>
 
 /// Judges how far a catalog has come with an operator's request. Pure.
 namespace quorate::inline v1::service::planning {
@@ -94,24 +97,31 @@ inline intent_progress progress_of_resizing(payloads::catalog_overview const& al
     return p;
 }
 
-/// Why the catalog forbids the stop of this host; empty if it does not. Its leader takes a while to
-/// miss a host, so a member of the catalog counts only if it is in the survey too.
+/// The catalog's leader takes a while to miss a host, so a member counts only if it is ready in the
+/// survey too.
+inline bool catalog_survives(payloads::listed_host const& stopped,
+                             payloads::catalog_overview const& all, survey const& seen) {
+    std::vector<node_id> members;
+    for (auto const& h : all.hosts)
+        if (h.catalog) members.push_back({h.id});
+    auto const rule = flexible::make(members, thresholds::majority_of(members.size()));
+    if (!rule) return false;
+    auto const ready = slots_where(*rule, [&](node_id id) {
+        return responds(*find_host(all, id)) && seen.hosts.contains(id) &&
+               seen.hosts.at(id).why_not_ready.empty();
+    });
+    auto const lost = slots_where(*rule, [&](node_id id) { return id.value == stopped.id; });
+    return !membership::effect_of_loss(*rule, {ready, ready}, lost).stops_writes;
+}
+
+/// Why the catalog forbids the stop of this host; empty if it does not.
 inline std::string why_catalog_needs(node_id id, payloads::catalog_overview const& all,
                                      survey const& seen) {
     auto const* const own = find_host(all, id);
     if (all.phase == "joining" || (all.phase == "leaderless" && own && !own->catalog)) return "";
     if (!all.complete) return "the catalog has no leader that has heard from all hosts";
-    std::size_t members = 0;
-    std::size_t others = 0;
-    for (auto const& h : all.hosts) {
-        if (!h.catalog) continue;
-        ++members;
-        auto const found = seen.hosts.find({h.id});
-        if (&h != own && responds(h) && found != seen.hosts.end() &&
-            found->second.why_not_ready.empty())
-            ++others;
-    }
-    if (own && own->catalog && 2 * others <= members) return "the catalog would have no quorum";
+    if (own && own->catalog && !catalog_survives(*own, all, seen))
+        return "the catalog would have no quorum";
     if (!own || own->needed_by == 0) return "";
     return "the catalog reports that it is needed by " + count_text(own->needed_by) +
            ", counting the catalog itself";

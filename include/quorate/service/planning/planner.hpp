@@ -177,13 +177,24 @@ private:
     /// have room.
     bool place(std::vector<node_id> const& hosts, std::size_t count, step& s) {
         auto& chosen = s.to;
+        auto const describe = [&](node_id id) {
+            return hosting::candidate{id,
+                                      load_[id],
+                                      {},
+                                      seen_.is_witness(id),
+                                      hosting::machine_of(seen_.hosts.at(id).address)};
+        };
+        std::vector<hosting::candidate> taken;
+        for (auto const id : s.from ? seen_.groups.at(s.group).guide().voters() : chosen)
+            if (id != s.from && seen_.hosts.contains(id)) taken.push_back(describe(id));
         std::vector<hosting::candidate> candidates;
         for (auto const id : hosts)
             if (std::ranges::count(chosen, id) == 0 && why_unfit(id).empty())
-                candidates.push_back({id, load_[id], {}, seen_.is_witness(id)});
+                candidates.push_back(describe(id));
         auto const needed = count - std::min(count, chosen.size());
         if (candidates.size() < needed) return false;
-        for (auto const id : hosting::choose_hosts(s.group, std::move(candidates), needed)) {
+        for (auto const id :
+             hosting::choose_hosts(s.group, std::move(candidates), needed, std::move(taken))) {
             chosen.push_back(id);
             ++load_[id];
         }

@@ -44,6 +44,9 @@ BOOST_FIXTURE_TEST_CASE(only_complete_figures_say_what_may_fail, two_zones) {
     all.zones[0].needed_by = 5;
     BOOST_TEST((shows("Any one host may fail") && shows("without zone east") &&
                 shows("Needed by 5 groups")));
+    BOOST_TEST(!shows("only copies"));
+    *all.zones[0].sole_copies = 2;
+    BOOST_TEST(shows("May have the only copies of writes in 2 groups"));
     all.hosts[0].needed_by = all.hosts[2].needed_by = 1;
     BOOST_TEST((shows("Do not stop hosts 1, 3.") && shows("May fail")));
     all.is_complete = false;
