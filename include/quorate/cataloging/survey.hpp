@@ -51,6 +51,7 @@ public:
 
         report_cursor cursor{};
         std::uint64_t answered = 0;  ///< the number of the last poll that it has answered
+        duration answered_at{};
         /// When it was asked for the first page, while further pages follow.
         std::optional<duration> reading_since{};
         std::optional<duration> polled_at{};  ///< none: the next poll is due at once
@@ -102,8 +103,10 @@ public:
     }
     void advance(duration now) {
         now_ = now;
-        for (auto& [id, c] : hosts_)
+        for (auto& [id, c] : hosts_) {
             if (c.heard_at + times_.silence() <= now) c.responds = false;
+            if (c.answered_at + times_.silence() <= now) c.is_foreign = false;
+        }
     }
 
     /// The next poll for a known host, if `pause` has passed since the last.
@@ -122,6 +125,7 @@ public:
         if (at == hosts_.end() || !is_awaited(at->second, r.id)) return false;
         auto& c = at->second;
         c.answered = r.id.number;
+        c.answered_at = now_;
         c.is_polled = false;
         c.is_foreign = last_.catalog && last_.catalog != r.host.catalog.uuid;
         if (c.is_foreign) return false;

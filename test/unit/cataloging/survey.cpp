@@ -59,6 +59,16 @@ BOOST_AUTO_TEST_CASE(a_reader_reaches_the_end_although_all_groups_stay_active) {
     BOOST_TEST((seen.hosts().at({1}).complete_at == 4s));  // when the round began
 }
 
+BOOST_AUTO_TEST_CASE(a_host_counts_as_foreign_only_while_it_answers) {
+    survey seen{times, {base}};
+    seen.advance(5s);
+    answer_poll(seen, 1, {.host = {.catalog = {{8, 8}}}});
+    seen.advance(7s);
+    BOOST_TEST(seen.hosts().at({1}).is_foreign);
+    seen.advance(8s);
+    BOOST_TEST(!seen.hosts().at({1}).is_foreign);
+}
+
 // (rule: new-catalogs-survey-first)
 BOOST_AUTO_TEST_CASE(each_named_host_reports_twice_or_is_gone) {
     scene s{"---"};
