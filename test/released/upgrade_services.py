@@ -99,10 +99,11 @@ class Upgrade:
         until(f"the logs are compacted up to index {index}", is_compacted)
 
     def lead(self, number: int, tool: pathlib.Path) -> None:
-        """By priority, because a host's groups return to their preferred leaders."""
+        """By priority, because a host's groups return to their preferred leaders. A catalog's
+        autopilot would move a priority of 1."""
         for group in self.watched:
             for server in with_data(self.cluster):
-                self.ctl(tool, f"priority {server.id} {int(server.id == number)}", group)
+                self.ctl(tool, f"priority {server.id} {2 * (server.id == number)}", group)
         until(f"server {number} leads", lambda: all(
             self.status(number, group)["role"] == "leader" for group in self.watched))
         self.await_writes()
