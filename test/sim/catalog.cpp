@@ -433,8 +433,14 @@ BOOST_AUTO_TEST_CASE(a_restarted_host_is_ready_only_with_the_groups_that_it_has_
     };
     f.stop(3);
     f.create(3);
+    f.pause(true);
     f.await_requests();
+    f.starts_at = {};
+    f.run_for(dead_after);
+    BOOST_TEST(f.at(3).node->status().is_catching_up);
+    f.pause(false);
     await_readiness(3);
+    f.await_requests();
     f.stop(2);
     f.check_service();
     f.stop(1);

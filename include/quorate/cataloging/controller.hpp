@@ -181,6 +181,10 @@ private:
             host_condition& held = all_.hosts[id];
             // A busy host is low on space again before each compaction.
             if (std::exchange(held.is_low, now.is_low) != now.is_low) work_.examine_all_later();
+            // If each crash required a whole pass, the figures could stay incomplete for ever.
+            if (now.is_unstable && held.is_unstable &&
+                std::exchange(held.health, now.health) != now.health)
+                work_.examine_all_later();
             if (now == held) continue;
             if (now.health != held.health && now.is_admitted &&
                 now.record.state != host_state::gone && now.health != host_health::starting)

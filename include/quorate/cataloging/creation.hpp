@@ -21,20 +21,22 @@
 namespace quorate::inline v1::cataloging {
 
 /// The hosts that may have replicas of a group that wants this many. Witnesses take part only if
-/// there are too few servers, and stay a minority (rule: data-decides-alone). A lost server
-/// counts only for a seat that no other host can fill.
+/// there are too few servers, and stay a minority (rule: data-decides-alone).
+///
+/// A witness keeps its seat for good, so it comes before a lost server only if other groups use it.
+/// Otherwise a group would keep fewer copies than the others after that server has returned.
 struct host_supply {
     host_supply(situation const& s, std::size_t wanted) {
         std::size_t lost_servers = 0;
-        std::size_t lost_witnesses = 0;
+        std::size_t used_witnesses = 0;
         for (auto const& [id, h] : s.hosts) {
             if (!h.is_active()) continue;
             ++(h.witness() ? witnesses : servers);
-            if (h.is_lost()) ++(h.witness() ? lost_witnesses : lost_servers);
+            if (h.is_lost() && !h.witness()) ++lost_servers;
+            if (!h.is_lost() && h.witness() && h.replicas + h.catalogs != 0) ++used_witnesses;
         }
-        witnesses =
-            std::max(witness_seats(wanted, servers, witnesses),
-                     witness_seats(wanted, servers - lost_servers, witnesses - lost_witnesses));
+        witnesses = std::max(witness_seats(wanted, servers, witnesses),
+                             witness_seats(wanted, servers - lost_servers, used_witnesses));
         servers = std::min(servers, wanted - witnesses);
     }
     static std::size_t witness_seats(std::size_t wanted, std::size_t data, std::size_t others) {

@@ -166,6 +166,7 @@ private:
         std::optional<duration> stopped_at{};
         std::optional<duration> given_up_at{};  ///< if it stays beyond repair until then
         duration retry_at{};
+        duration first_failed_at{};
         duration timer{};  ///< its key in `timers_`
         failure error{};
         std::vector<node_id> avoided{};
@@ -198,6 +199,7 @@ private:
         g.avoided = e.avoided;
         g.is_quiet = e.changed_at + all_.options.stable_after <= now_;
         g.is_long_stopped = e.stopped_at && *e.stopped_at + all_.options.dead_after <= now_;
+        g.is_long_refused = e.failures != 0 && e.first_failed_at + all_.options.dead_after <= now_;
         g.may_be_misjudged = now_ < e.given_up_at.value_or(now_);
     }
 
@@ -321,6 +323,7 @@ private:
     void note_failure(entry& e, order const& o, node_id host, failure const& why) const {
         e.error = {why.code,
                    codecs::concat({"host ", host.value, ": ", transports::printable(why.text)})};
+        if (e.failures == 0) e.first_failed_at = now_;
         if (e.retry_at <= now_)
             e.retry_at = now_ + (1U << std::min(e.failures++, 6U)) * times_.election;
         bool const blames_target = why.code == errc::node_not_found ||

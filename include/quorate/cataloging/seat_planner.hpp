@@ -213,17 +213,31 @@ private:
             return is_majority() || voters_near(h, s).empty() || !tips_zone(h, s, rule_.voters());
         });
     }
-    step replace_failed(seat const& s) const {
-        if (auto next = replace_safely(s)) return next;
-        if (auto next = rebuild(s)) return next;
-        auto anywhere = move(
+    /// The exception for a dead voter of a majority (rule: autopilot-keeps-copies).
+    step replace_anywhere(seat const& s) const {
+        return move(
             step_kind::repair, s,
             "has failed; until its zone has a host again, one zone can hold all copies of a write",
             [](node_id, host_view const&) { return true; });
+    }
+    bool has_free_witness() const {
+        auto next = seats_;
+        return add_seats(g_, next, 1, [&](node_id id, host_view const& h) {
+                   return h.witness() && can_take(id, h);
+               }) == 0;
+    }
+    step replace_failed(seat const& s) const {
+        if (auto next = replace_safely(s)) return next;
+        if (auto next = rebuild(s)) return next;
+        auto anywhere = replace_anywhere(s);
         bool const is_dead = g_.health_of(s) == seat_health::failed || host_of(s).is_long_full ||
                              host_of(s).witness() != s.witness;
         if (anywhere && is_majority() && is_dead) return anywhere;
         if (auto next = withdraw_preference(s)) return next;
+        if (is_majority() && host_of(s).is_lost() && has_free_witness())
+            return {step_kind::obstacle, s.who.id,
+                    "is dead, and no other server can take its replica; add a server, or give its "
+                    "seat to a witness (doc/groups.md)"};
         return {step_kind::obstacle, s.who.id,
                 anywhere ? "has no working replica, and a move to another zone would make the "
                            "group less safe; repair it, or add a host in its zone"
@@ -238,7 +252,9 @@ private:
             g_.on(s.who.id)->state != replica_state::stopped)
             return {};
         seat_rule const rule{g_.all.quorums, *g_.leader};
-        if (membership::effect_of_loss(rule, present_facts(g_, rule), slot_of(s)).stops_writes)
+        auto const facts = present_facts(g_, rule);
+        if ((facts.committing - facts.witnesses).size() < 2 ||
+            membership::effect_of_loss(rule, facts, slot_of(s)).stops_writes)
             return {};
         auto next = step::local(
             {s.who.id}, {order_kind::erase, g_.group, g_.uuid, s.who.store, g_.leader->horizon()});
@@ -264,9 +280,12 @@ private:
         if (h.health != host_health::working && (is_unfit || s.who.store != placeholder_of(s)))
             return {};
         if (is_unfit) return replace_failed(s);
+        bool const has_refused = !g_.avoided.empty() && id == g_.avoided.front();
         // A replica on a host that is being drained is better than none.
-        if ((!g_.avoided.empty() && id == g_.avoided.front()) || !h.is_active())
+        if (has_refused || !h.is_active())
             if (auto elsewhere = replace_safely(s)) return elsewhere;
+        if (has_refused && g_.is_long_refused && is_majority())
+            if (auto anywhere = replace_anywhere(s)) return anywhere;
         if (!g_.on(id)) return step::local({id}, {order_kind::prepare, g_.group});
         auto const* const empty = g_.empty_on(id);
         if (!empty) return {};
@@ -296,7 +315,8 @@ private:
                     {},
                     "it has fewer replicas than are wanted; add a host, or lower their number"};
         if (next.size() == seats_.size() || !(g_.is_quiet || is_new_catalog())) return {};
-        if (!is_new_catalog() && !growth_keeps_copies(next)) {
+        if (!g_.record->is_exact && would_block_growth(next)) return {};
+        if (!is_new_catalog() && !growth_keeps_copies(seats_, next)) {
             if (awaits_a_host()) return {};
             if (!g_.record->is_exact)
                 return {step_kind::obstacle,
@@ -309,13 +329,20 @@ private:
         return change(step_kind::repair, std::move(next), {}, "it needs more replicas");
     }
     /// Exposure is the price of any witness, so it is no reason against adding one.
-    bool growth_keeps_copies(std::vector<seat> const& next) const {
-        auto chosen = seats_;
+    bool growth_keeps_copies(std::vector<seat> chosen, std::vector<seat> const& next) const {
         add_vacant_seats(g_, chosen);
         auto const before = copies(chosen, {g_.all.quorums, chosen, {}});
         auto after = copies(next, {g_.all.quorums, next, {}});
         if (next.back().witness) after.while_exposed = before.while_exposed;
         return !after.is_weaker_than(before);
+    }
+    /// Whether it can reach its size in one step once its hosts are back, but not from `next`.
+    bool would_block_growth(std::vector<seat> const& next) const {
+        if (!g_.leader->vacant->empty() || !awaits_a_host()) return false;
+        auto whole = next;
+        add_seats(g_, whole, g_.wanted_voters() - group_view::voters_in(next),
+                  [](node_id, host_view const& h) { return !h.witness() && !h.is_lost(); });
+        return growth_keeps_copies(seats_, whole) && !growth_keeps_copies(next, whole);
     }
     bool awaits_a_host() const {
         return std::ranges::any_of(g_.all.hosts, [](auto const& each) {
@@ -394,6 +421,10 @@ private:
             auto const is_better = [&](node_id id, host_view const& h) {
                 bool const is_lighter = !g_.is_catalog() && is_uneven(source.replicas, h.replicas);
                 if (h.is_low || (!is_lighter && before == std::pair{0, 0})) return false;
+                if (!is_lighter && before.second == 0 &&
+                    std::ranges::none_of(seats_, &seat::witness) &&
+                    before.first <= voters_near(h, *from).size())
+                    return false;
                 auto const after = neighbors(h, *from);
                 // With one or two voters, every host that has one is needed anyway.
                 bool const spreads =

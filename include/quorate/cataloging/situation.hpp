@@ -47,9 +47,10 @@ struct host_condition {
 };
 
 struct host_view : host_condition {
-    // These two count the changes in flight as done.
+    // These three count the changes in flight as done.
     std::uint64_t replicas = 0;
     std::uint64_t preferred = 0;  ///< groups whose leadership returns to it
+    std::uint64_t catalogs = 0;   ///< 1 for a member of the catalog
     duration failed_for{};        ///< see `piloting::failure_timer`
 
     hosting::candidate as_candidate(node_id id) const {
@@ -176,6 +177,7 @@ struct group_view {
     std::span<node_id const> avoided;  ///< attempts with these hosts have failed, the latest first
     bool is_quiet = true;              ///< its configuration has not changed for `stable_after`
     bool is_long_stopped = false;      ///< a replica has been stopped for `dead_after`
+    bool is_long_refused = false;      ///< its steps have failed for `dead_after`
     /// It has only just seemed beyond repair. Reports of different ages can give that picture.
     bool may_be_misjudged = false;
 };

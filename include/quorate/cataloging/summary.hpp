@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <map>
 #include <quorate/cataloging/scheduler.hpp>
 #include <quorate/cataloging/status.hpp>
 #include <quorate/piloting/time_text.hpp>
-#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -103,22 +103,29 @@ private:
         return c;
     }
     void add_hosts(catalog_status& s) const {
-        std::set<std::string> zones;
+        std::map<std::string, std::uint64_t> zones;  // with the most `unreported` of their hosts
         for (auto const& [id, c] : seen.hosts()) {
             auto const& h = all.host(id);
             auto const sums = work.sums().host(id);
             bool const is_listed = h.is_admitted && h.record.state != host_state::gone;
             if (!is_listed && !c.responds && sums.members + sums.catalogs == 0) continue;
+            // A group of which no replica was reported may be on any silent server.
+            auto const unreported = is_listed && !h.responds() && !h.witness() ? s.groups.lost : 0;
             s.hosts.push_back({id, c.address, c.facts.client_address, c.facts.admin_address,
                                h.record.zone, h.record.state, h.health,
                                h.responds() ? duration{} : now - c.heard_at, h.witness(), h.is_full,
                                sums.catalogs != 0, sums.members, seen.stored_besides(id, s.group),
-                               sums.leaders, sums.needed_by, sums.sole_copies});
-            if (!h.record.zone.empty()) zones.insert(h.record.zone);
+                               sums.leaders, sums.needed_by + unreported,
+                               sums.sole_copies + unreported});
+            if (!h.record.zone.empty())
+                zones[h.record.zone] = std::max(zones[h.record.zone], unreported);
         }
         for (auto const& z : zones) {
-            auto const count = [&](auto const& sums) { return sums.contains(z) ? sums.at(z) : 0; };
-            s.zones.push_back({z, count(work.sums().zones), count(work.sums().sole_copy_zones)});
+            auto const count = [&](auto const& sums) {
+                return z.second + (sums.contains(z.first) ? sums.at(z.first) : 0);
+            };
+            s.zones.push_back(
+                {z.first, count(work.sums().zones), count(work.sums().sole_copy_zones)});
         }
     }
     void add_notes(catalog_status& s) const {

@@ -208,6 +208,7 @@ private:
             count_if(h.is_unfilled, sums.unfilled);
             count_if(h.has_sole_copy, sums.sole_copies);
             count_if(h.is_member || h.is_planned, s.is_catalog ? sums.catalogs : sums.members);
+            count_if(s.is_catalog && h.is_planned, all.hosts[h.id].catalogs);
             if (s.is_catalog) continue;
             count_if(h.leads, sums.leaders);
             count_if(h.is_planned, all.hosts[h.id].replicas);

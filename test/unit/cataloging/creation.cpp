@@ -52,9 +52,11 @@ BOOST_AUTO_TEST_CASE(a_witness_takes_only_the_place_of_a_server_that_does_not_ex
     BOOST_TEST((s.next().code == errc::host_full));
 }
 
-BOOST_AUTO_TEST_CASE(a_lost_host_gets_only_a_seat_that_no_other_can_fill) {
+BOOST_AUTO_TEST_CASE(a_witness_that_is_in_use_comes_before_a_lost_server) {
     scene s{"--w-", {}};
     s.host(2).health = host_health::dead;
+    BOOST_TEST(s.planned() == (ids{1, 2, 4}));
+    s.host(3).catalogs = 1;
     BOOST_TEST(s.planned() == (ids{1, 3, 4}));
     s.host(3).health = host_health::dead;
     BOOST_TEST(s.planned() == (ids{1, 2, 4}));

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/cataloging/scheduler.hpp>
+#include <quorate/cataloging/summary.hpp>
 #include "scene.hpp"
 
 BOOST_AUTO_TEST_SUITE(cataloging_scheduler)
@@ -110,6 +111,14 @@ BOOST_FIXTURE_TEST_CASE(a_wiped_host_still_waits_for_a_group_that_has_only_just_
     BOOST_TEST(work.sums().host({1}).awaited_by == 1U);
     work.advance(1min + times.silence());
     BOOST_TEST(work.sums().host({1}).awaited_by == 0U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_silent_zone_may_have_the_groups_that_nobody_reports, repairs) {
+    host(3).record.zone = "z";
+    all.known.groups.assign({{11, 12}, {group_state::live, base}});
+    work.advance(0s);
+    auto const s = cataloging::summary{all, seen, work, 0s}.status({1}, {});
+    BOOST_TEST((s.zones.at(0).needed_by == 2 && *s.hosts.at(2).sole_copies == 2));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -147,6 +147,25 @@ BOOST_AUTO_TEST_CASE(growth_into_one_zone_needs_the_operator) {
     BOOST_TEST(scene("abw", {1, 2}).planned() == (ids{1, 2, 3}));
 }
 
+BOOST_AUTO_TEST_CASE(growth_does_not_stop_halfway_because_a_host_restarts) {
+    scene s{"aab", {1}};
+    s.host(2).health = host_health::starting;
+    BOOST_TEST(!s.next());
+    s.host(2).record.zone = "c";
+    BOOST_TEST(s.planned() == (ids{1, 3}));
+}
+
+BOOST_AUTO_TEST_CASE(a_host_that_keeps_refusing_its_replica_counts_as_dead) {
+    scene s{"abca"};
+    s.wipe(3);
+    std::vector<node_id> const refusing{{3}};
+    auto g = s.view();
+    g.avoided = refusing;
+    BOOST_TEST(decide(g).planned.empty());
+    g.is_long_refused = true;
+    BOOST_TEST(ids_of(decide(g).planned) == (ids{1, 2, 4}));
+}
+
 BOOST_AUTO_TEST_CASE(a_vacant_vote_is_filled_again) {
     scene s{"aba"};
     s.vacate(3);
@@ -196,6 +215,9 @@ BOOST_AUTO_TEST_CASE(a_stopped_replica_is_rebuilt_in_place_while_the_others_work
     s.host(3).is_extended = false;
     BOOST_TEST(!later().is_possible());
     s.host(3).is_extended = true;
+    s.on(1).seats[1].witness = true;
+    BOOST_TEST(!later().is_possible());
+    s.on(1).seats[1].witness = false;
     s.on(2).state = replica_state::running;
     BOOST_TEST(!later().is_possible());
     s.on(3).state = replica_state::running;

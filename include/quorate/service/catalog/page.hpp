@@ -159,7 +159,7 @@ struct load_cells {
                             ? html{"May fail"}
                             : state_label(severity::warning,
                                           "Needed by " + counted(needed_by, "group", "groups"));
-        if (is_judged && sole_copies != 0)
+        if (sole_copies != 0)
             may_fail += html{"<small>May have the only copies of writes in {}</small>",
                              counted(sole_copies, "group", "groups")};
         return html{
