@@ -130,7 +130,7 @@ private:
     void when_stopped(callback<error_code, node_status> const& done) {
         host_.engine->wait_stopped(host_.engine->next_id(), operation([this, done](error_code ec) {
                                        node_status last;
-                                       last.failure = {errc::not_running, why_unfit()};
+                                       last.failure = {errc::not_running, why_unfit(false)};
                                        done(ec, last);
                                    }));
     }
