@@ -210,7 +210,8 @@ PARTS = {
                                   f"{COMMON} observers catalog_status", "catalog"),
          "cataloging": Layer("catalog.hpp catalog_src.hpp cataloging/",
                              f"{HOST} core piloting {CATALOG}", "catalog")},
-        allows={Ban.TYPE_ERASURE: "catalog.hpp catalog_src.hpp cataloging/"}),
+        allows={Ban.TYPE_ERASURE: "catalog.hpp catalog_src.hpp cataloging/"},
+        asserts="cataloging/"),
     "client": Part(
         "calls a service", "client.hpp",
         {"client": Layer("client*.hpp service/client/ service/text/ service/machine/interface.hpp "

@@ -77,6 +77,7 @@ private:
         auto q = quorums::decode_quorum<Quorum>(in);
         return in.done() ? q : std::nullopt;
     }
+    /// Precondition: `quorum` is not empty.
     static quorum_functions::predicate bind(byte_string const& quorum,
                                             std::vector<node_id> const& ids) {
         assert(!quorum.empty() && ids.size() <= seat_rule::slots_max);

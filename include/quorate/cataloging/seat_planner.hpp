@@ -24,7 +24,7 @@ namespace quorate::inline v1::cataloging {
 /// loads is lower. Placement therefore settles.
 class seat_planner {
 public:
-    /// Precondition: the group has a leader, and no change is unfinished.
+    /// Accepts the groups that `seats_of` accepts.
     explicit seat_planner(group_view const& g)
         : g_{g}, seats_{seats_of(g)}, rule_{g.all.quorums, seats_, g.leader->quorum} {}
 
@@ -46,6 +46,7 @@ private:
             seats.push_back({.who = {id, {}}, .witness = g.all.host(id).witness()});
     }
     /// A majority fills a vacant vote by growing. Other systems repair it like a lost disk.
+    /// Precondition: the group has a leader, and no change is unfinished.
     static std::vector<seat> seats_of(group_view const& g) {
         assert(g.leader && !g.leader->has_target);
         auto seats = g.leader->seats;

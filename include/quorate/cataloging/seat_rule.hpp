@@ -17,7 +17,7 @@ namespace quorate::inline v1::cataloging {
 struct quorum_functions {
     using predicate = std::function<bool(question, slot_set)>;
 
-    /// The system's rules, for sets of positions in `ids`. Precondition: `quorum` is not empty.
+    /// The system's rules, for sets of positions in `ids`; see `configurations::bind`.
     predicate (*bind)(byte_string const& quorum, std::vector<node_id> const& ids) = nullptr;
     /// Encodes a group's first configuration, or says why it is not lawful.
     failure (*encode_first)(std::vector<membership::member>, byte_string const& quorum,
