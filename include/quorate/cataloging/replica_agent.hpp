@@ -71,7 +71,14 @@ public:
             if (!p->result) p->result = advance(o, p);
             if (p->result) table_.put(describe(o.group));
         }
-        return std::exchange(must_save_, false);
+        // A restore resumes all replicas in batches, and saving after each would take quadratic
+        // time. A resumption that a crash undoes is ordered again.
+        bool const may_defer =
+            unsaved_resumes_ < suspended_.size() && std::ranges::any_of(all, [](auto const& o) {
+                return o.second.what == order_kind::resume;
+            });
+        bool const saves_resumes = !may_defer && std::exchange(unsaved_resumes_, 0U) != 0;
+        return std::exchange(must_save_, false) || saves_resumes;
     }
     /// Adds the replicas that have changed. The outcomes come only with their effects.
     void fill(report_cursor after, report& out) {
@@ -238,9 +245,12 @@ private:
         bool const must_stop = o.what == order_kind::suspend;
         if (!r.store || r.store != o.store || must_stop == (r.state == replica_state::suspended))
             return failure{};
-        if (must_stop) suspended_[o.group] = o.store;
-        else suspended_.erase(o.group);
-        must_save_ = true;
+        if (must_stop) {
+            suspended_[o.group] = o.store;
+            must_save_ = true;
+        } else {
+            unsaved_resumes_ += suspended_.erase(o.group);
+        }
         interrupt(o.group, [] { return false; });
         return std::nullopt;
     }
@@ -283,6 +293,7 @@ private:
     std::vector<progress_pointer> old_changes_;
     std::map<group_id, incarnation>& suspended_;
     bool must_save_ = false;
+    std::size_t unsaved_resumes_ = 0;
 };
 
 }  // namespace quorate::inline v1::cataloging
