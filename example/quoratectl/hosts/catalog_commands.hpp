@@ -73,7 +73,8 @@ public:
             return await({{answer::kind::done, "the autopilot has settled"}}, "finished",
                          [&] { return judge(progress_of_autopilot); });
         auto r = record(command_.plan);
-        if (command_.is(gone) && command_.plan && r.is_done()) r.meaning.text += disk_warnings();
+        auto const warnings = command_.is(gone) && r.is_done() ? disk_warnings() : "";
+        if (command_.plan) r.meaning.text += warnings;
         if (!r.is_recorded) return r;
         if (command_.is(replicas) && command_.replicas != 0) return await_replicas(r);
         if (command_.is(pause, resume)) return await_pause(r);
@@ -81,7 +82,7 @@ public:
             r.meaning.text = "marked " + hosts_name(command_.hosts) +
                              (command_.is(gone) ? " as gone" : " as active");
         r.meaning.text += "; 'autopilot wait' waits until the replicas are in place";
-        if (command_.is(gone)) r.meaning.text += disk_warnings();
+        r.meaning.text += warnings;
         return r;
     }
 

@@ -19,6 +19,15 @@ struct copy_view {
             if (!r.seats.empty() && (!newest || newest->configured < r.configured)) newest = &r;
         }
     }
+    /// Whether the members for which `votes(seat const&)` holds can elect and commit.
+    template <class Predicate>
+    bool has_quorum(group_view const& g, Predicate votes) const {
+        if (!newest) return false;
+        seat_rule const rule{g.all.quorums, *newest};
+        auto const up = seat_rule::select(newest->seats, votes);
+        return rule.elects(up) && rule.commits(up);
+    }
+
     node_id leader;
     seen_replica const* newest = nullptr;  ///< with the newest configuration; may be null
 };
@@ -32,8 +41,7 @@ inline bool can_serve(group_view const& g, cluster_id uuid) {
         return !s.witness && r && r->cluster == uuid && r->store == s.who.store && g.responds(*r) &&
                r->state != replica_state::stopped;
     };
-    return copy.leader ||
-           (copy.newest && g.decides(copy.newest->seats, copy.newest->quorum, can_vote));
+    return copy.leader || copy.has_quorum(g, can_vote);
 }
 
 /// Why `chosen` must not replace the copy with this UUID, and what to do; empty if it may. The text
@@ -63,7 +71,7 @@ inline std::string why_copy_is_needed(group_view const& g, cluster_id uuid,
         return r->cluster == uuid && r->store == s.who.store && r->state < replica_state::stopped &&
                (g.responds(*r) || may_return(r->host));
     };
-    if (!g.decides(copy.newest->seats, copy.newest->quorum, may_vote)) return "";
+    if (!copy.has_quorum(g, may_vote)) return "";
     return "has a quorum on other hosts, whose data would be deleted; leave the group out, declare "
            "lost hosts gone";
 }

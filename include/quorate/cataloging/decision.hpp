@@ -131,6 +131,12 @@ inline step decide(group_view const& g) {
     auto next = g.is(group_state::live) ? place(g) : step{};
     for (auto const& r : g.replicas)
         if (!next.is_possible() && g.is_unknown(r)) return conflict(r);
+    for (auto const& r : g.replicas)
+        if (next.kind == step_kind::obstacle && !g.leader && known.has_ended(g.group, r.cluster) &&
+            g.responds(r) && !is_witness(r.store))
+            return {step_kind::obstacle, r.host,
+                    "keeps a replaced copy until the chosen copy has a leader; to undo the choice, "
+                    "run 'quoratectl catalog rebuild force', and choose again"};
     return next;
 }
 

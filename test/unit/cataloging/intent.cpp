@@ -72,6 +72,9 @@ BOOST_AUTO_TEST_CASE(a_replaced_copy_is_deleted_only_when_the_chosen_copy_has_a_
     BOOST_TEST(s.orders(order_kind::resume, 4));
     s.on(4).state = replica_state::running;
     BOOST_TEST(!s.next().is_possible());
+    s.on(4).state = replica_state::stopped;
+    BOOST_TEST(s.next().why().starts_with("host 1 keeps a replaced copy"));
+    s.on(4).state = replica_state::current;
     s.on(4).leads = {2};
     BOOST_TEST(s.orders(order_kind::erase, 1));
 }

@@ -59,7 +59,11 @@ inline intent_progress progress_of_autopilot(payloads::catalog_overview const& a
 inline std::string why_disk_is_needed(payloads::catalog_overview const& all, node_id id) {
     auto const* const h = find_host(all, id);
     auto const unserved = all.groups.lost + all.groups.leaderless + all.groups.creating;
-    if ((h && responds(*h)) || unserved == 0) return "";
+    if (h && responds(*h)) return "";
+    if (!all.complete)
+        return "the catalog cannot tell yet whether " + host_name(id) +
+               " has a last copy; keep its disk";
+    if (unserved == 0) return "";
     return host_name(id) + " does not respond, and may have the last copy of up to " +
            count_text(unserved) + " without a leader; keep its disk, and start it if you can";
 }
@@ -74,7 +78,7 @@ inline intent_progress progress_of_emptying(payloads::catalog_overview const& al
     // A move that began before the drain may still bring a replica, and no figure has it yet.
     bool const may_have_more = h && responds(*h) && (h->stored != 0 || all.groups.moving != 0);
     p.is_done = all.complete && p.remaining == 0 && !(h && h->catalog) && !may_have_more;
-    if (auto why = why_disk_is_needed(all, id); !why.empty()) {
+    if (auto why = why_disk_is_needed(all, id); all.complete && !why.empty()) {
         p.is_done = false;
         p.why = std::move(why);
     }
