@@ -128,6 +128,7 @@ public:
         first.apply({.all = all});
         while (seen_.groups().contains(id.group) || first.groups.find(id.group)) --id.group.value;
         add_contacts(b.hosts);
+        if (is_automatic()) b.suspended[binding::probation_mark] = {};
         b.founding = encode_value(all);
         return b;
     }

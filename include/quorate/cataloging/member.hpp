@@ -21,9 +21,9 @@
 namespace quorate::inline v1::cataloging {
 
 inline constexpr char const* yielded_text =
-    "this host serves nothing, because it obeys a second catalog, which was created while the "
-    "hosts of the first were unreachable; to rejoin them, restart it with a new directory, and "
-    "keep the old one if you need its writes (see \"Two catalogs\" in doc/groups.md)";
+    "this host serves nothing, because its new catalog has met an earlier catalog of the same "
+    "hosts; keep its directory, and either rejoin those hosts with a new directory, or stop them "
+    "and run 'quoratectl catalog rebuild' (see \"Two catalogs\" in doc/groups.md)";
 
 /// A host as the member of a catalog. It stores which catalog the host obeys, and answers polls
 /// (rule: hosts-obey-one-catalog). Used on the host's strand.
@@ -100,23 +100,22 @@ public:
     void switch_to(binding next) {
         next.is_joining = bound_.is_joining || (!bound_.catalog.uuid && is_empty());
         next.hosts.insert(bound_.hosts.begin(), bound_.hosts.end());
-        next.suspended = bound_.suspended;
-        next.suspended.erase(group_id{});  // the new catalog resumes the replicas that it adopts
+        // The marks end here. The new catalog resumes the replicas that it adopts.
+        for (auto const& each : bound_.suspended)
+            if (hosting::is_usable(each.first)) next.suspended.insert(each);
+        bound_at_ = now();
         next_ = std::move(next);
         leader_ = {};
         last_poll_ = 0;
         agent_.change_leader();
         advance();
     }
-    /// Whether `yield_to_rival` may be called. Hosts without a list have adopted their catalog on request.
-    bool may_yield() const {
-        return bound_.catalog.uuid && !next_ && !bound_.has_yielded() && !options_.hosts.empty();
-    }
+    bool may_yield() const { return bound_.catalog.uuid && !next_ && !bound_.has_yielded(); }
     /// Suspends all replicas until the next switch, and deletes nothing
     /// (rule: second-catalogs-yield). Precondition: `may_yield()`.
     void yield_to_rival() {
         assert(may_yield());
-        bound_.suspended[{}] = {};
+        bound_.suspended[binding::yielded_mark] = {};
         bound_.is_joining = true;
         stopping_ = host_.log->groups();
         for (auto const group : stopping_)
@@ -132,6 +131,9 @@ public:
             return !replicas_.view_of(group) || replicas_.interrupt(group, [] { return false; });
         });
         if (is_returning_) advance_return();
+        if (bound_at_ + probation * options_.stable_after <= now() &&
+            bound_.suspended.erase(binding::probation_mark) != 0)
+            save();
         if (next_ && is_free(bound_.catalog) && is_free(next_->catalog)) {
             bound_ = *std::exchange(next_, {});
             save();
@@ -179,6 +181,8 @@ public:
     }
 
 private:
+    static constexpr int probation = 360;  ///< times `stable_after`: an hour by default
+
     duration now() const { return host_.over->table().now(); }
 
     /// Suspends the restored replicas that have never run: such a replica is its group's only
@@ -290,6 +294,7 @@ private:
     std::uint64_t last_poll_ = 0;
     std::optional<std::uint64_t> session_;  ///< of its last report
     duration polled_at_{};
+    duration bound_at_ = now();  ///< of the last switch, or else of the opening
     bool is_returning_ = false;  ///< see `host_facts`
     bool is_linked_ = false;
     duration started_at_ = now();  ///< or when its first link came up

@@ -44,11 +44,15 @@ struct binding {
     /// While this host is creating the catalog: its first edits, encoded. A crash would otherwise
     /// lose the backup, and the list of the hosts that are gone.
     byte_string founding{};
-    /// The replicas that must not start. An entry for no group stands for all replicas.
+    /// The replicas that must not start, and the marks below, which earlier releases ignore.
     std::map<group_id, incarnation> suspended{};
 
-    /// (rule: second-catalogs-yield)
-    bool has_yielded() const { return suspended.contains({}); }
+    // (rule: second-catalogs-yield)
+    static constexpr group_id yielded_mark{};
+    static constexpr group_id probation_mark{UINT64_MAX};
+    bool has_yielded() const { return suspended.contains(yielded_mark); }
+    /// This host has lately created the catalog without an operator's request.
+    bool is_on_probation() const { return suspended.contains(probation_mark); }
 };
 
 /// A member of a group.
@@ -220,6 +224,7 @@ struct claim {
     catalog_id catalog{};
     address_map hosts{};  ///< that have obeyed this catalog; empty if they are left out
     bool has_leader = false;
+    bool has_yielded = false;
 };
 /// From a host that has restored a share of a backup, before its report to a founder.
 struct restored_share {

@@ -276,7 +276,7 @@ private:
 
     void hear(node_id from, claim const& c) {
         auto const& own = member_->bound();
-        if (foreign_.hear(own, from, c, now())) {
+        if (foreign_.hear(own.catalog, from, c.catalog, now())) {
             claim_at_ = {};
             out_.lines.push_back(
                 {codecs::concat({"host ", from.value,
@@ -284,11 +284,12 @@ private:
                                  "directory and its --found list"}),
                  true});
         }
-        if (!member_->may_yield() || !foreign_.prevailing(own, member_->manifest().has_value()))
+        if (!member_->may_yield() || !must_yield(own, member_->manifest().has_value(), from, c))
             return;
         out_.lines.push_back({yielded_text, true});
         stop_leading();
         member_->yield_to_rival();
+        claim_at_ = {};
         show_own_status();
     }
     /// While two catalogs are linked, each host tells all others which one it obeys.
@@ -300,12 +301,13 @@ private:
         host().over->set_foreign(foreign);
         auto const& own = member_->bound();
         if (foreign.empty() && !own.has_yielded()) return;
+        claim const brief{.catalog = own.catalog, .has_yielded = own.has_yielded()};
         claim full{own.catalog, own.hosts, static_cast<bool>(member_->leader())};
         if (controller_) controller_->add_recorded_hosts(full.hosts);
         for (auto const& [id, l] : host().over->table().all())
             if (l.is_up())
                 out_.messages.emplace_back(
-                    id, foreign.contains(id) && !own.has_yielded() ? full : claim{own.catalog});
+                    id, foreign.contains(id) && !own.has_yielded() ? full : brief);
     }
     /// Warns once if the service has outgrown its list.
     void check_list() {

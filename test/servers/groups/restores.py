@@ -158,8 +158,25 @@ def second_catalog(trial: Trial) -> None:
     expect_whole(trial)
 
 
+def wiped_list(trial: Trial) -> None:
+    """The earlier catalog has no leader, and the other listed hosts follow the founder."""
+    prepare(trial, 1, 2, 3)
+    listed = trial.cluster.select([1, 2, 3])
+    start(trial, 1, 2, 3, 4)
+    await_placement(trial.servers[4], GROUPS, replicas=3, hosts=4)
+    kill(trial, 4)
+    for server in listed:
+        server.wipe()
+    start(trial, 1, 2, 3)
+    await_placement(listed[0], GROUPS, replicas=3, hosts=3)
+    start(trial, 4)
+    for server in listed:
+        await_text(server, "this host serves nothing")
+
+
 def main() -> None:
-    parts = {p.__name__: p for p in (missing_share, accepted_mix, second_restores, second_catalog)}
+    parts = {p.__name__: p for p in (missing_share, accepted_mix, second_restores, second_catalog,
+                                     wiped_list)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")

@@ -18,13 +18,12 @@ address_map addresses(ids const& hosts) {
 }
 
 struct two_catalogs {
-    binding own{{{2, 2}}, {1}, addresses({1, 2})};
+    binding own{.catalog = {{2, 2}}, .hosts = addresses({1, 2})};
     claim other{{{1, 1}}, addresses({1, 2, 3, 4}), true};
-    foreign_hosts heard;
 
-    bool yields_to(std::uint64_t host, bool is_restored = false) {
-        heard.hear(own, {host}, other, 1s);
-        return static_cast<bool>(heard.prevailing(own, is_restored));
+    two_catalogs() { own.suspended[binding::probation_mark] = {}; }
+    bool yields_to(std::uint64_t host, bool is_restored = false) const {
+        return cataloging::must_yield(own, is_restored, {host}, other);
     }
 };
 
@@ -34,25 +33,27 @@ BOOST_FIXTURE_TEST_CASE(a_catalog_yields_only_to_one_that_had_all_its_hosts, two
     other.hosts[{2}] = "elsewhere:2";
     BOOST_TEST(!yields_to(3));
     other.hosts = addresses({1, 3, 4});
-    BOOST_TEST((!yields_to(3) && heard.contains({3})));
-    own.hosts.clear();
     BOOST_TEST(!yields_to(3));
 }
 
-BOOST_FIXTURE_TEST_CASE(hosts_without_a_leader_must_be_as_many_and_stop_no_restore, two_catalogs) {
+BOOST_FIXTURE_TEST_CASE(a_host_without_a_leader_stops_no_restore, two_catalogs) {
     other.has_leader = false;
-    BOOST_TEST(!yields_to(3));
-    BOOST_TEST(!yields_to(4, true));
-    BOOST_TEST(yields_to(4));
-    heard.forget_before(2s);
-    BOOST_TEST(!yields_to(4));
+    BOOST_TEST((yields_to(3) && !yields_to(3, true)));
 }
 
-BOOST_FIXTURE_TEST_CASE(a_rebuilt_catalog_never_yields, two_catalogs) {
-    own.catalog.replaces[{9, 9}] = {};
-    BOOST_TEST((!yields_to(3) && heard.contains({3})));
+BOOST_FIXTURE_TEST_CASE(without_probation_a_host_follows_only_its_own_catalog, two_catalogs) {
+    own.suspended.clear();
+    other.has_yielded = true;
+    BOOST_TEST((!yields_to(2) && !yields_to(3)));
+    other.catalog = own.catalog;
+    BOOST_TEST((yields_to(2) && !yields_to(3)));
+}
+
+BOOST_FIXTURE_TEST_CASE(the_hosts_of_a_replaced_catalog_are_not_foreign, two_catalogs) {
+    foreign_hosts heard;
+    BOOST_TEST(heard.hear(own.catalog, {3}, other.catalog, 1s));
     own.catalog.replaces[other.catalog.uuid] = {};
-    BOOST_TEST((!yields_to(3) && !heard.contains({3})));
+    BOOST_TEST((!heard.hear(own.catalog, {3}, other.catalog, 1s) && !heard.contains({3})));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
