@@ -27,6 +27,7 @@ struct affiliation {
     std::uint64_t origin = 0;
     cluster_id sought{};                ///< the cluster that it would join
     std::vector<std::uint32_t> list{};  ///< `list_entry` of each listed server
+    node_id unlisted_founder{};         ///< the one unlisted server that it lets found a cluster
 
     bool lists(std::uint32_t entry) const {
         for (auto const each : list)
@@ -50,6 +51,7 @@ inline std::string string_of(bytes_view bytes) {
     out.uuid(a.sought);
     out.u8(static_cast<std::uint8_t>(a.list.size()));
     for (auto const entry : a.list) out.u32(entry);
+    out.number(a.unlisted_founder);
     return string_of(out.view());
 }
 
@@ -58,13 +60,18 @@ inline std::string string_of(bytes_view bytes) {
     reader in{std::as_bytes(std::span{*peer.affiliation})};
     affiliation a{in.u64(), in.uuid<cluster_id>()};
     for (auto count = in.u8(); count != 0 && in.ok(); --count) a.list.push_back(in.u32());
+    a.unlisted_founder = in.number<node_id>();
     if (!in.ok()) return {};
     return a;
 }
 
+/// Begins the `first_members` of a server that waits with data. A custom transport may drop the
+/// affiliation. An earlier release ignores it, but does not bootstrap if the lists differ.
+inline constexpr char const* restored_prefix = "restored: ";
+
 /// Whether this peer has data from a restore or a recovery, and no cluster yet.
 inline bool waits_with_data(peer_identity const& peer) {
-    return !peer.cluster && affiliation_of(peer).origin != 0;
+    return !peer.cluster && peer.first_members.starts_with(restored_prefix);
 }
 
 }  // namespace quorate::inline v1::driver

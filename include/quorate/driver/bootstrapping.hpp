@@ -256,9 +256,7 @@ public:
     /// since it was started. Another node with the same list may hear of it late.
     std::string const& text() const { return text_; }
     void end() { text_.clear(); }
-    /// An earlier release takes a restored server for an empty one, but does not bootstrap with a
-    /// server whose list differs.
-    void mark_restored() { text_.insert(0, "restored: "); }
+    void mark_restored() { text_.insert(0, restored_prefix); }
 
     /// A list of one has nobody to ask. So the node listens for so long whether a member of an
     /// older cluster calls it, unless there surely is none. An automatic start also waits for so

@@ -36,7 +36,7 @@ public:
         for (first_member const& m : list) {
             own_.list.push_back(list_entry(m.id, m.address));
             if (m.id == self) self_ = own_.list.back();
-            else others_.push_back({own_.list.back(), {}});
+            else others_.push_back({m.id, own_.list.back(), {}});
         }
     }
     /// A server with an origin joins only a cluster with that origin.
@@ -45,9 +45,13 @@ public:
     std::uint64_t sought_origin() const { return sought_origin_; }
 
     /// A handshake with this peer has succeeded. Its cluster may become the sought one.
-    [[gnu::cold]] kinship meet(peer_identity const& peer) {
+    [[gnu::cold]] kinship meet(peer_identity const& peer, bool only_asked = false) {
         auto const theirs = affiliation_of(peer);
-        auto const found = judge(peer, theirs);
+        // Without a list, a cluster adds a server only for an operator, and asks it first.
+        bool const is_invited = theirs.list.empty() && (only_asked || !peer.announced.autopilot);
+        auto found = judge(peer, theirs);
+        if (is_invited) found = kinship::own;
+        if (found == kinship::own && theirs.origin != 0 && only_asked) note_founder(peer.who.id);
         bool const fits = own_.origin == 0 || own_.origin == theirs.origin;
         if (!peer.cluster || found != kinship::own || !fits) return found;
         // The remains of an old cluster must not distract from a cluster that works.
@@ -60,6 +64,7 @@ public:
     /// The server asks the listed ones again.
     void next_round() {
         if (rounds_left_ != 0) --rounds_left_;
+        if (founder_rounds_left_ != 0) --founder_rounds_left_;
     }
     /// A warning about a peer that is not `kinship::own`; empty after the first one.
     [[gnu::cold]] std::string take_warning(peer_identity const& peer) {
@@ -75,10 +80,19 @@ private:
     static constexpr int rounds_per_leader = 10;
 
     struct listed_server {
+        node_id id;
         std::uint32_t entry = 0;
         cluster_id cluster;  ///< in its last handshake
     };
 
+    /// Unlisted servers do not ask each other, so the listed ones choose among them.
+    void note_founder(node_id id) {
+        for (listed_server const& other : others_)
+            if (other.id == id) return;
+        if (id != own_.unlisted_founder && founder_rounds_left_ != 0) return;
+        own_.unlisted_founder = id;
+        founder_rounds_left_ = rounds_per_leader;
+    }
     kinship judge(peer_identity const& peer, affiliation const& theirs) {
         auto const entry =
             list_entry(peer.who.id, peer.answered_at.empty() ? peer.address : peer.answered_at);
@@ -95,7 +109,7 @@ private:
         }
         bool const has_list = !theirs.list.empty();
         bool const lists_self = theirs.lists(self_);
-        bool const is_nested = shared == others_.size() ||
+        bool const is_nested = (others_.empty() ? lists_self : shared == others_.size()) ||
                                (has_list && shared + (lists_self ? 1U : 0U) == theirs.list.size());
         if (is_nested || (is_listed && (lists_self || !has_list)) || others_.size() < 2 * members ||
             (peer.cluster && peer.cluster == own_.sought))
@@ -108,6 +122,7 @@ private:
     std::vector<listed_server> others_;
     std::uint64_t sought_origin_ = 0;
     int rounds_left_ = 0;  ///< until another cluster may become the sought one
+    int founder_rounds_left_ = 0;
     bool has_warned_ = false;
 };
 

@@ -250,7 +250,7 @@ public:
         else meet(&a.peer);
     }
     void on(mail::down& d) {
-        if (is_asking()) search_->restored->on_down(d.id);
+        if (is_asking()) search_->restored->on_down(d.id, pump_.now());
     }
     void on(mail::lost& l) {
         if (has_list() && l.dialled) search_->on_lost(l.id);
@@ -504,7 +504,7 @@ private:
                identity_.bootstrapping().plan().founder() == options_.id;
     }
     [[gnu::cold]] void on_question(peer_identity& peer) {
-        if (!pilot_ || !screen(peer)) return;
+        if (!pilot_ || !screen(peer, true)) return;
         pilot_->admissions.on_question(peer, pump_.now());
         if (is_asking() && peer.cluster) search_->restored->on_caller(peer, pump_.now());
         if (life_.at() == stage::meeting && (peer.cluster || waits_with_data(peer))) meet(&peer);
@@ -570,7 +570,7 @@ private:
     }
     /// Learns from a handshake, and removes a leader from it that this node must not ask. False if
     /// the peer and this node are not meant for one cluster (rule: servers-join-their-own-list).
-    [[gnu::cold]] bool screen(peer_identity& peer) {
+    [[gnu::cold]] bool screen(peer_identity& peer, bool only_asked = false) {
         if (is_hosted) return true;
         auto const cluster = identity_.cluster();
         if (!has_list()) return !cluster || !pilot_->declining.note(peer, cluster, {});
@@ -582,7 +582,7 @@ private:
                 search_->learn_origin(cluster, affiliation_of(peer).origin);
             counts = !pilot_->declining.note(peer, cluster, choice.own());
         } else {
-            auto const found = choice.meet(peer);
+            auto const found = choice.meet(peer, only_asked);
             if (found != kinship::own) tell(choice.take_warning(peer));
             if (peer.cluster != choice.own().sought) peer.announced.leader_address.clear();
             counts = found != kinship::foreign;
@@ -635,6 +635,9 @@ private:
             identity_.join(search_->restored_cluster);
             return advance(event::may_found);
         }
+        // Not every transport dials again by itself.
+        for (first_member const& m : pilot_->admissions.listed())
+            if (search_->restored->is_down(m.id, pump_.now())) network_.redial(m.id);
         auto text = "this server does not serve its restored data, because " + obstacle;
         if (search_->is_news(text)) tell(std::move(text));
         else says_.board().set(&node_status::text, std::move(text));

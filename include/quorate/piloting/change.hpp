@@ -22,6 +22,7 @@ struct change {
     std::vector<node_id> relies_on{};  ///< if it fails, these servers are not tried for a while
     std::vector<membership::lent_vote> lent_votes{};  ///< all of them afterwards, if seats move
     std::string system{};                             ///< see `voter_set::encoded`
+    bool needs_warning = false;
 
     /// Precondition: the ID is a member's.
     wanted_member& member(node_id id) {

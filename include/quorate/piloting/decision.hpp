@@ -108,11 +108,12 @@ inline std::optional<change> admit(situation const& s, autopilot_options const& 
         if (a.role != server_role::applicant || a.since < o.stable_after ||
             a.retry_in != duration{} || !why_not_admitted(s, o, a).empty())
             continue;
-        auto c = begin_change(
-            s, autopilot_action::admit,
-            codecs::concat({"admit ", name_of(a), " at ", a.address,
-                            " as a spare, after it has asked for ", time_text(a.since)}));
-        c.members.push_back({a.id, a.address, a.store, 0, a.witness, a.zone, true});
+        bool const is_spare = !returns_as_learner(s, a.id);
+        auto c = begin_change(s, autopilot_action::admit,
+                              codecs::concat({"admit ", name_of(a), " at ", a.address,
+                                              is_spare ? " as a spare" : " as a learner",
+                                              ", after it has asked for ", time_text(a.since)}));
+        c.members.push_back({a.id, a.address, a.store, 0, a.witness, a.zone, is_spare});
         c.relies_on = {a.id};
         return c;
     }
@@ -164,7 +165,7 @@ inline std::optional<change> decide(situation const& s, autopilot_options const&
     if (readmission) return readmission;
     if (auto c = store_zones(s)) return c;
     if (auto c = admit(s, o)) return c;
-    if (auto const* const owed = owed_voters(s))
+    if (auto const* const owed = owed_voters(s, o))
         if (auto c = return_voters(s, o, *owed, begin_change(s, autopilot_action::admit, "")))
             return c;
     return moved ? moved : remove_spare(s, o);

@@ -71,7 +71,8 @@ public:
         auto decided = decide(s, options_);
         if (decided) {
             submitted_ = decided;
-            log("decided to " + decided->reason, decided->action > autopilot_action::replace);
+            bool const is_routine = decided->action > autopilot_action::replace;
+            log("decided to " + decided->reason, is_routine && !decided->needs_warning);
         }
         s.is_changing = s.is_changing || submitted_;
         describe(std::move(s));
@@ -186,7 +187,7 @@ private:
     /// Also writes the notes of the voters that it cannot help.
     troubles find_troubles(situation const& s, bool has_plan) {
         if (auto why = why_blocked(s); !why.empty()) return {std::move(why), "", true};
-        troubles found{.awaited = awaited_voters_text(s)};
+        troubles found{.awaited = awaited_voters_text(s, options_)};
         for (prospect p : prospects_of(s, options_)) {
             if (p.successor && has_plan) continue;
             if (p.successor && p.successor->health != server_health::working) {
@@ -211,6 +212,8 @@ private:
     bool needs_operator(situation const& s, bool is_paused, troubles const& found,
                         bool needed_before) const {
         if (!s.is_changing && seating_of(s).empty()) return true;
+        if (options_.dead_after <= s.quiet_for && !awaited_voters_text(s, options_).empty())
+            return true;
         bool has_dead = false;
         bool has_overdue = false;
         for (server const& each : s.servers) {

@@ -18,30 +18,43 @@
 namespace quorate::inline v1::piloting {
 
 /// Whether the backup's quorum system is meant for the servers that there are now.
-inline bool has_same_members(situation const& s) {
+inline bool has_same_members(situation const& s, autopilot_options const& o) {
     auto const& former = s.former_voters;
     auto const was_member = [&](node_id id) {
         return std::ranges::count(former.members, id, &wanted_member::id) != 0;
     };
     auto const is_expected = [&](node_id id) {
         auto const now = std::ranges::find(s.servers, id, &server::id);
-        if (now == s.servers.end()) return std::ranges::count(s.listed, id) != 0;
+        if (now == s.servers.end())
+            return std::ranges::count(s.listed, id) != 0 || s.quiet_for < o.dead_after;
         auto const then = std::ranges::find(former.members, id, &wanted_member::id);
         return then != former.members.end() && then->witness == now->witness;
     };
-    return !former.voters.empty() && std::ranges::all_of(s.listed_voters.voters, was_member) &&
+    // A further listed voter is no reason to give up a system that an operator has designed.
+    auto const& listed = s.listed_voters.voters;
+    return (former.is_majority ? std::ranges::all_of(listed, was_member)
+                               : std::ranges::any_of(listed, was_member)) &&
            std::ranges::all_of(former.voters, is_expected);
 }
 
+/// Whether an applicant must become a learner, as it was in the backup.
+inline bool returns_as_learner(situation const& s, node_id id) {
+    auto const& former = s.former_voters;
+    auto const then = std::ranges::find(former.members, id, &wanted_member::id);
+    return then != former.members.end() && !then->spare.value_or(false) &&
+           std::ranges::count(former.voters, id) == 0 &&
+           std::ranges::count(s.listed_voters.voters, id) == 0;
+}
+
 /// The quorum system that a restored cluster still lacks, or null. Refers to the situation.
-inline voter_set const* owed_voters(situation const& s) {
+inline voter_set const* owed_voters(situation const& s, autopilot_options const& o) {
     if (s.listed_voters.voters.empty() || s.quorum.seats.size() != 1) return nullptr;
     auto const& former = s.former_voters;
     // Such a backup was itself taken before the voters had returned.
     bool const was_reduced =
         former.voters.size() == 1 &&
         std::ranges::any_of(former.members, [](auto const& m) { return m.spare.value_or(false); });
-    auto const& owed = has_same_members(s) && !was_reduced ? former : s.listed_voters;
+    auto const& owed = has_same_members(s, o) && !was_reduced ? former : s.listed_voters;
     // Only an operator makes learners.
     for (node_id const id : owed.voters)
         if (auto const* const m = s.member(id); m && m->role == server_role::learner)
@@ -70,6 +83,7 @@ inline std::optional<change> return_voters(situation const& s, autopilot_options
         if (now.zone.empty()) m.zone = then->zone;
     }
     c.system = owed.encoded;
+    c.needs_warning = owed.members.empty();
     c.lent_votes = owed.lent_votes;
     c.reason = codecs::concat(
         {"give the restored cluster the quorum system of ",
@@ -79,8 +93,8 @@ inline std::optional<change> return_voters(situation const& s, autopilot_options
 }
 
 /// For which servers the return of the voters waits; empty if there are none.
-inline std::string awaited_voters_text(situation const& s) {
-    auto const* const owed = owed_voters(s);
+inline std::string awaited_voters_text(situation const& s, autopilot_options const& o) {
+    auto const* const owed = owed_voters(s, o);
     if (!owed) return "";
     std::vector<node_id> missing;
     for (node_id const id : owed->voters)

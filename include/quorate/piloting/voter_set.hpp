@@ -10,6 +10,7 @@
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/from_tree.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string>
@@ -24,6 +25,7 @@ struct voter_set {
     std::string text{};
     std::vector<wanted_member> members{};  ///< as the backup has them; empty for the list's system
     std::vector<membership::lent_vote> lent_votes{};
+    bool is_majority = false;
 };
 
 /// Nothing if the bytes are no value of this type.
@@ -62,6 +64,7 @@ voter_set voter_set_in(std::string const& entry) {
             {m.who.id, {}, {}, m.priority, is_witness(m.who.store), p.zone, p.spare});
     }
     set.lent_votes = e.lent_votes();
+    set.is_majority = quorums::is_majority(e.quorum);
     return set;
 }
 

@@ -210,13 +210,36 @@ BOOST_FIXTURE_TEST_CASE(the_first_server_serves_before_the_others_start, servers
     lose_cluster();
     restore({1, 2});
     launch({1});
-    BOOST_REQUIRE(becomes("majority of {1}"));
+    pass(1s);
+    BOOST_REQUIRE(all_are_ready());
     add(1);
     compact_and_restart({1});
     BOOST_TEST(until([&] { return pilots[1]->status().text.starts_with("the restored cluster"); }));
+    BOOST_TEST(until([&] { return pilots[1]->status().needs_operator; }));
     launch({2, 3});
     BOOST_REQUIRE(becomes(all_vote));
     BOOST_TEST(read(2) == 43);
+}
+
+BOOST_FIXTURE_TEST_CASE(only_the_first_server_stops_waiting_for_silent_hosts, servers) {
+    lose_cluster();
+    restore({1, 2});
+    launch({1});
+    isolate(1);  // after the others have refused one connection
+    isolate(2);
+    launch({2});
+    pass(50s);
+    BOOST_TEST(keeps_waiting(1, "after a minute"));
+    pass(10s);
+    BOOST_TEST(read(1) == 42);
+    BOOST_TEST(keeps_waiting(2, "start them"));
+}
+
+BOOST_FIXTURE_TEST_CASE(two_unlisted_restored_servers_found_one_cluster, servers) {
+    lose_cluster();
+    restore({4, 5});
+    launch({4, 5, 1, 2, 3});
+    BOOST_TEST(becomes("majority of {1, 2, 3}, spares {4, 5}"));
 }
 
 BOOST_FIXTURE_TEST_CASE(each_server_is_restored_again_also_while_it_is_cut_off, servers) {

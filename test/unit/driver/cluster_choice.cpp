@@ -27,6 +27,7 @@ peer_identity peer_of(std::uint64_t id, char address, std::string const& list,
     peer.who = {{id}, {7, id}};
     peer.cluster = {0, cluster};
     peer.address = address;
+    peer.announced.autopilot = true;
     if (!list.empty()) peer.affiliation = encoded(choice_of(list, id).own());
     return peer;
 }
@@ -49,6 +50,15 @@ BOOST_AUTO_TEST_CASE(a_cluster_is_judged_by_its_list) {
     BOOST_TEST(is(kinship::unclear, peer_of(1, 'x', "xbc")));
     BOOST_TEST(is(kinship::unclear, peer_of(1, 'x', "")));
     BOOST_TEST(is(kinship::unclear, peer_of(1, 'a', "ayz")));
+    BOOST_TEST((choice_of("a", 1).meet(peer_of(2, 'y', "xy")) == kinship::foreign));
+    BOOST_TEST((choice_of("a", 1).meet(peer_of(2, 'b', "ab")) == kinship::own));
+}
+
+BOOST_AUTO_TEST_CASE(an_operator_may_add_a_server_to_a_cluster_without_a_list) {
+    auto leader = peer_of(9, 'z', "");
+    BOOST_TEST((choice_of("abc", 3).meet(leader, true) == kinship::own));
+    leader.announced.autopilot = false;
+    BOOST_TEST((choice_of("abc", 3).meet(leader) == kinship::own));
 }
 
 BOOST_AUTO_TEST_CASE(a_list_may_spell_the_addresses_differently) {

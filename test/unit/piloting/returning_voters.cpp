@@ -74,6 +74,19 @@ BOOST_FIXTURE_TEST_CASE(an_unlisted_voter_returns_if_it_is_there, restored_clust
     BOOST_TEST(chooses(needs_second()));
     s.servers.resize(2);
     BOOST_TEST(chooses(both));
+    BOOST_TEST(decision().value_or(piloting::change{}).needs_warning);
+    s.quiet_for = 4min;
+    BOOST_TEST(!decision());
+}
+
+BOOST_FIXTURE_TEST_CASE(a_further_listed_voter_does_not_replace_a_custom_system, restored_cluster) {
+    s.listed_voters.voters.push_back({5});
+    BOOST_TEST(chooses(needs_second()));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_former_learner_is_admitted_as_one, restored_cluster) {
+    s.servers[3] = applicant(4);
+    BOOST_TEST((decision().value_or(piloting::change{}).member({4}).spare == false));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_backup_of_one_voter_counts_only_without_spares, restored_cluster) {
@@ -85,11 +98,11 @@ BOOST_FIXTURE_TEST_CASE(a_backup_of_one_voter_counts_only_without_spares, restor
 
 BOOST_FIXTURE_TEST_CASE(it_waits_for_every_voter_and_obeys_the_operator, restored_cluster) {
     s.servers[1] = silent(spare(2), 1h);
-    BOOST_TEST((!decision() && contains(awaited_voters_text(s), "{2}")));
+    BOOST_TEST((!decision() && contains(awaited_voters_text(s, {}), "{2}")));
     s.servers[1] = with(spare(2), server_health::working, 9s);
     BOOST_TEST(!decision());
     s.servers[1] = learner(2);
-    BOOST_TEST((!decision() && awaited_voters_text(s).empty()));
+    BOOST_TEST((!decision() && awaited_voters_text(s, {}).empty()));
     s.servers[1] = spare(2);
     s.is_paused = true;
     BOOST_TEST(!decision());
