@@ -11,6 +11,7 @@
 #include <quorate/core/release.hpp>
 #include <quorate/driver/address_book.hpp>
 #include <quorate/driver/dial_list.hpp>
+#include <quorate/driver/host_link.hpp>
 #include <quorate/driver/waiters/full_members.hpp>
 #include <quorate/driver/waiting_news.hpp>
 #include <quorate/failure.hpp>
@@ -18,7 +19,6 @@
 #include <quorate/quorum_system.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
-#include <quorate/timing/contact_clock.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -261,74 +261,11 @@ public:
         return out;
     }
 
-    // For a transport that watches its peers.
-
-    void set_awake([[maybe_unused]] bool is_awake) {
-        if constexpr (transports::peer_watcher<Transport>) {
-            static_assert(transports::check_watching_endpoint<decltype(*endpoint_)>());
-            if (endpoint_) endpoint_->set_awake(is_awake);
-        }
-    }
-    bool may_wake()
-        requires transports::peer_watcher<Transport>
-    {
-        return !endpoint_ || endpoint_->may_wake();
-    }
-    void set_pending_writes([[maybe_unused]] std::uint32_t count) {
-        if constexpr (transports::peer_watcher<Transport>)
-            if (endpoint_) endpoint_->set_pending_writes(count);
-    }
-    void set_exposed([[maybe_unused]] bool is_exposed) {
-        if constexpr (requires { endpoint_->set_exposed(is_exposed); })
-            if (endpoint_) endpoint_->set_exposed(is_exposed);
-    }
-    bool may_write()
-        requires transports::peer_watcher<Transport>
-    {
-        return !endpoint_ || endpoint_->may_write();
-    }
-    /// Whether a stamp may wake this node, or an urgent write may pass although `may_wake` or
-    /// `may_write` says no.
-    bool take_urgent_turn([[maybe_unused]] bool is_stamp) {
-        if constexpr (requires { endpoint_->take_urgent_turn(is_stamp); })
-            return !endpoint_ || endpoint_->take_urgent_turn(is_stamp);
-        else return true;
-    }
-    /// When to ask again for a stamp that got no turn.
-    instant take_retry_time() {
-        if constexpr (requires { endpoint_->take_retry_time(); })
-            if (endpoint_) return endpoint_->take_retry_time();
-        return instant::min();
-    }
-    /// A transport that counts no pulses still reports a silent peer, which ends the rest.
-    timing::contact_clock pulses_of([[maybe_unused]] node_id id, instant now) {
-        if constexpr (requires { endpoint_->pulses_of(id); })
-            if (endpoint_) return endpoint_->pulses_of(id);
-        return {now.time_since_epoch(), now};
-    }
-    bool has_full_member()
-        requires transports::peer_watcher<Transport>
-    {
-        return endpoint_ && endpoint_->has_full_member();
-    }
-    disk_level disk_level_of([[maybe_unused]] node_id id) {
-        if constexpr (requires { endpoint_->disk_level_of(id); })
-            return endpoint_ ? endpoint_->disk_level_of(id) : disk_level::ample;
-        else return disk_level::ample;
-    }
-    bool has_slow_disk([[maybe_unused]] node_id id) {
-        if constexpr (requires { endpoint_->has_slow_disk(id); })
-            return endpoint_ && endpoint_->has_slow_disk(id);
-        else return false;
-    }
-    bool is_snapshot_queued([[maybe_unused]] node_id to) {
-        if constexpr (requires { endpoint_->is_snapshot_queued(to); })
-            return endpoint_ && endpoint_->is_snapshot_queued(to);
-        else return false;
-    }
+    /// Valid until the endpoint is made or destroyed.
+    host_link<Transport, endpoint_type> host() { return {endpoint_ ? &*endpoint_ : nullptr}; }
 
     void close() {
-        set_awake(false);
+        host().set_awake(false);
         if (endpoint_) endpoint_->close();
     }
     void reset() { endpoint_.reset(); }

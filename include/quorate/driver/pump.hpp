@@ -115,7 +115,7 @@ public:
                 .pulses =
                     [](void* self, node_id id) {
                         auto& p = *static_cast<pump*>(self);
-                        return p.network_.pulses_of(id, p.now());
+                        return p.network_.host().pulses_of(id, p.now());
                     }};
     }
 
@@ -285,7 +285,7 @@ public:
         if (!works()) return;
         note_disk_levels();
         if constexpr (rests)
-            raft_->note_slow_disks([this](node_id id) { return network_.has_slow_disk(id); },
+            raft_->note_slow_disks([this](node_id id) { return network_.host().has_slow_disk(id); },
                                    now());
         for (bool has_more = true; has_more && !failure_;) {
             auto&& effects = no_effects();

@@ -161,12 +161,12 @@ public:
     void end_batch() {
         if constexpr (pump_type::rests)
             if (is_open()) {
-                network_.set_awake(conductor_.runs() && pump_.raft()->is_awake());
+                network_.host().set_awake(conductor_.runs() && pump_.raft()->is_awake());
                 if (pump_.raft() && pump_.raft()->is_resting()) network_.drop_kept();
                 // Writes that wait for a leader put no load on the links.
                 bool const has_leader = pump_.raft() && pump_.raft()->leader();
-                network_.set_pending_writes(has_leader ? budget().count() : 0);
-                network_.set_exposed(says_.is_exposed());
+                network_.host().set_pending_writes(has_leader ? budget().count() : 0);
+                network_.host().set_exposed(says_.is_exposed());
             }
         status_waiters_.look(says_.board().now());
     }

@@ -15,6 +15,7 @@
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
+#include <quorate/driver/network.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/hosting/catalog_hooks.hpp>
 #include <quorate/hosting/check_options.hpp>
@@ -273,6 +274,10 @@ private:
     using creator = std::pair<std::uint64_t, operation>;
     using strand_type = typename links<Policies>::strand_type;
     using timer_type = typename Policies::clock::template timer<strand_type>;
+
+    using network_type =
+        driver::network<typename hosted_policies<Policies>::transport, strand_type>;
+    static_assert(decltype(std::declval<network_type&>().host())::is_complete);
 
     enum class stage : std::uint8_t {
         queued,    ///< waits in the sweep, and then for the log

@@ -383,8 +383,9 @@ private:
     /// A transfer that waits for other groups has not stalled (rule: waiting-is-not-a-timeout).
     void note_queues() {
         receiver_.note_queued(is_fetch_queued_, pump_.now(), options_.core.election_timeout);
-        pump_.note_queued_snapshots(
-            [this](node_id to) { return is_send_queued_ || network_.is_snapshot_queued(to); });
+        pump_.note_queued_snapshots([this](node_id to) {
+            return is_send_queued_ || network_.host().is_snapshot_queued(to);
+        });
     }
     bool is_at_work() const { return pump_.works() && !is_stopped_; }
     bool is_due() const {

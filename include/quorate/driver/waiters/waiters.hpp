@@ -176,7 +176,7 @@ public:
     /// What is known of a member's disk, or of its host's.
     disk_level disk_level_of(node_id id) {
         return std::max(id == options_.id ? network_.own_disk_level() : full_members_.level_of(id),
-                        network_.disk_level_of(id));
+                        network_.host().disk_level_of(id));
     }
     /// Ends what has waited too long, and asks the leader for those whose question is due. True if
     /// a watcher was among them.
@@ -302,7 +302,7 @@ private:
     /// campaigning (rule: callers-wake-or-are-refused).
     template <class Pump>
     void wake_or_refuse(gathered& g, Pump& pump) {
-        bool const is_urgent = !g.writes.empty() && !network_.may_write() && admit_urgent(g);
+        bool const is_urgent = !g.writes.empty() && !network_.host().may_write() && admit_urgent(g);
         auto const read_count = static_cast<std::uint64_t>(
             std::ranges::count_if(g.reads, [](pending_read const& r) { return !!r.op; }));
         bool const has_write =
@@ -313,7 +313,7 @@ private:
         }
         auto const& raft = *pump.raft();
         if (!network_.cluster() || raft.is_removed()) return;
-        if (raft.is_awake() || awaits_leader() || network_.may_wake()) return pump.wake();
+        if (raft.is_awake() || awaits_leader() || network_.host().may_wake()) return pump.wake();
         if (is_urgent || admit_urgent(g)) return pump.wake();
         budget().note_end(errc::queue_full, read_count);
         refuse(g, errc::queue_full);
@@ -321,7 +321,7 @@ private:
     /// Refuses the writes of an overloaded host, except for urgent ones at a bounded rate
     /// (rule: renewals-pass-limits). True if any write is left.
     bool admit_urgent(gathered& g) {
-        if (writes->keep_urgent(g) && network_.take_urgent_turn(false)) return true;
+        if (writes->keep_urgent(g) && network_.host().take_urgent_turn(false)) return true;
         refuse_writes(g, errc::queue_full);
         return false;
     }
@@ -361,8 +361,8 @@ private:
         bytes_view const stamp[] = {stamp_for(*pump.raft())};
         if (stamp[0].empty()) return;
         if constexpr (requires { pump.wake(); })
-            if (!pump.raft()->is_awake() && !network_.take_urgent_turn(true)) {
-                time().retry_at(network_.take_retry_time());  // (rule: stamps-are-paced)
+            if (!pump.raft()->is_awake() && !network_.host().take_urgent_turn(true)) {
+                time().retry_at(network_.host().take_retry_time());  // (rule: stamps-are-paced)
                 return;
             }
         static_cast<void>(pump.append(stamp, [](log_index) {}));
@@ -385,8 +385,8 @@ private:
         auto why = log_stores::log_sharer<typename Policies::log_store> ? errc::host_full
                                                                         : errc::store_full;
         if (needed < own) why = errc::transfer_in_progress;  // the next leader has more room
-        if constexpr (requires { network_.has_full_member(); })
-            if (network_.has_full_member()) {
+        if constexpr (requires { network_.host().has_full_member(); })
+            if (network_.host().has_full_member()) {
                 level = std::max(level, disk_level::full);
                 why = errc::host_full;
             }
