@@ -16,6 +16,7 @@
 #include <quorate/driver/waiters/read_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/driver/waiters/watchers.hpp>
+#include <quorate/driver/waiters/write_limits.hpp>
 #include <quorate/driver/waiters/write_waiters.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/message.hpp>
@@ -31,9 +32,6 @@
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::driver {
-
-/// Which writes a leader has no room for.
-enum class write_pressure : std::uint8_t { none, ordinary, all };
 
 /// Takes a caller's write or read from the inbox to its completion: it proposes the write, forwards
 /// it to the leader, or keeps it until there is one. It also ends them when they are cancelled,
@@ -115,14 +113,7 @@ public:
     template <class Pump>
     write_pressure pressure(Pump& pump) {
         assert(pump.raft()->current_role() == role::leader);
-        auto const level = std::max(disk_level_of(options_.id), pump.note_disk_levels());
-        log_quota log;
-        if constexpr (log_stores::bounded_log<typename Policies::log_store>)
-            log = disk_.store().quota();
-        if (level == disk_level::exhausted || log.is_far_exceeded() || is_disk_far_behind())
-            return write_pressure::all;
-        bool const is_limited = level == disk_level::full || log.is_reached() || is_disk_behind();
-        return is_limited ? write_pressure::ordinary : write_pressure::none;
+        return pressure_of(limits_now(pump));
     }
     template <class Raft>
     void watch(requests::changes&& r, Raft const& raft) {
@@ -321,7 +312,9 @@ private:
     /// Refuses the writes of an overloaded host, except for urgent ones at a bounded rate
     /// (rule: renewals-pass-limits). True if any write is left.
     bool admit_urgent(gathered& g) {
-        if (writes->keep_urgent(g) && network_.host().take_urgent_turn(false)) return true;
+        if (writes->keep_own_to(g, {.backlog = write_pressure::ordinary}) &&
+            network_.host().take_urgent_turn(false))
+            return true;
         refuse_writes(g, errc::queue_full);
         return false;
     }
@@ -329,17 +322,11 @@ private:
     template <class Pump>
     void propose(gathered& g, Pump& pump) {
         auto const& raft = *pump.raft();
-        // The other members may commit without this node's disk, and the budget is given back then.
-        // So the budget does not bound what waits for a disk that stalls; this does.
-        if (is_disk_behind())
-            writes->reject_if(g, errc::queue_full, raft.self(), network_, [&](bytes_view command) {
-                return is_disk_far_behind() || !writes->is_urgent(command);
-            });
         writes->keep_to_level(g, raft);
         auto commands = writes->commands(g);
         if (commands.empty()) return;
-        if (keep_to_space(g, raft.self(), pump.note_disk_levels())) commands = writes->commands(g);
-        if (keep_to_quota(g, commands.size(), raft.self())) commands = writes->commands(g);
+        if (keep_to_limits(g, limits_now(pump), commands.size(), raft.self()))
+            commands = writes->commands(g);
         if (commands.empty()) return;
         // The clock was read after these commands arrived (rule: stamps-are-fresh).
         auto const stamp = time() ? stamp_for(raft) : bytes_view{};
@@ -367,54 +354,39 @@ private:
             }
         static_cast<void>(pump.append(stamp, [](log_index) {}));
     }
-    bool is_disk_behind() const {
-        return disk_.is_behind(options_.proposals_max, options_.proposal_bytes_max);
-    }
-    /// Twice as much waits for the disk, which is the bound for urgent writes and stamps.
-    bool is_disk_far_behind() const {
+    /// The other members may commit without this node's disk, and the budget is given back then. So
+    /// the budget does not bound what waits for a disk that stalls; this does.
+    write_pressure disk_backlog() const {
+        std::uint64_t const count = options_.proposals_max;
         auto const bytes = options_.proposal_bytes_max;
-        return disk_.is_behind(2 * std::uint64_t{options_.proposals_max},
-                               bytes + std::min(bytes, ~bytes));
+        if (!disk_.is_behind(count, bytes)) return write_pressure::none;
+        return disk_.is_behind(2 * count, bytes + std::min(bytes, ~bytes))
+                   ? write_pressure::all
+                   : write_pressure::ordinary;
     }
-    /// Rejects writes while this node's disk is full, or one that a quorum has `needed`
-    /// (rule: full-disks-are-spared), or the transport reports a full member. False if there is
-    /// room.
-    bool keep_to_space(gathered& g, member_id self, disk_level needed) {
-        auto const own = disk_level_of(self.id);
-        auto level = std::max(needed, own);
-        auto why = log_stores::log_sharer<typename Policies::log_store> ? errc::host_full
-                                                                        : errc::store_full;
-        if (needed < own) why = errc::transfer_in_progress;  // the next leader has more room
-        if constexpr (requires { network_.host().has_full_member(); })
-            if (network_.host().has_full_member()) {
-                level = std::max(level, disk_level::full);
-                why = errc::host_full;
-            }
-        if (level < disk_level::full) return false;
-        writes->reject_if(g, why, self, network_, [&](bytes_view command) {
-            if (level == disk_level::exhausted) return true;
-            return !machine_.traits().frees_space(command) &&
-                   !(writes->is_urgent(command) && time().take_reserve());
+    template <class Pump>
+    write_limits limits_now(Pump& pump) {
+        write_limits limits{disk_backlog(), disk_level_of(options_.id), pump.note_disk_levels(),
+                            network_.host().has_full_member(),
+                            log_stores::log_sharer<typename Policies::log_store>};
+        if constexpr (log_stores::bounded_log<typename Policies::log_store>)
+            limits.log = disk_.store().quota();
+        return limits;
+    }
+    /// Rejects the writes that exceed a limit. False if all `count` certainly fit.
+    bool keep_to_limits(gathered& g, write_limits limits, std::size_t count, member_id self) {
+        auto after_all = limits;
+        after_all.log.used += budget().bytes() + count * entry_header_size;
+        if (refusal_of(after_all, {}) == errc::ok) return false;
+        writes->reject_by(g, self, network_, [&](bytes_view command) {
+            auto const kind = writes->kind_of(command, limits);
+            auto const why = refusal_of(limits, kind);
+            if (why != errc::ok) return why;
+            if (limits.is_rationed(kind) && !time().take_reserve()) return limits.disk_error();
+            limits.log.used += entry_header_size + command.size();
+            return errc::ok;
         });
         return true;
-    }
-    /// Rejects the writes that would begin beyond the limit of the log. Compaction makes room, so
-    /// they may be retried (rule: limits-reject-before-the-append). False if all `count` fit.
-    bool keep_to_quota([[maybe_unused]] gathered& g, [[maybe_unused]] std::size_t count,
-                       [[maybe_unused]] member_id self) {
-        if constexpr (log_stores::bounded_log<typename Policies::log_store>) {
-            auto log = disk_.store().quota();
-            if (log.used + budget().bytes() + count * entry_header_size < log.limit) return false;
-            writes->reject_if(g, errc::queue_full, self, network_, [&](bytes_view command) {
-                if (log.is_far_exceeded() || (log.is_reached() && !writes->is_urgent(command)))
-                    return true;
-                log.used += entry_header_size + command.size();
-                return false;
-            });
-            return true;
-        } else {
-            return false;
-        }
     }
     /// As any other node: sends them to the leader.
     template <class Raft>

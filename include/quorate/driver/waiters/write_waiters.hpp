@@ -17,6 +17,7 @@
 #include <quorate/driver/waiters/leader_queue.hpp>
 #include <quorate/driver/waiters/proposals.hpp>
 #include <quorate/driver/waiters/transfer_drain.hpp>
+#include <quorate/driver/waiters/write_limits.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/message.hpp>
@@ -106,14 +107,22 @@ public:
     bool is_urgent(bytes_view command) const {
         return machine_.time && machine_.time->is_urgent(command);
     }
-    /// Refuses the own writes that are not urgent with queue_full. True if any write is left.
-    bool keep_urgent(gathered& own) {
-        bool has_urgent = false;
+    /// Asks the state machine, which decodes the command, only what matters under these limits.
+    write_kind kind_of(bytes_view command, write_limits const& limits) const {
+        if (pressure_of(limits) != write_pressure::ordinary) return {};
+        return {is_urgent(command),
+                limits.disk() == disk_level::full && machine_.frees_space(command)};
+    }
+    /// Ends the own writes that exceed a limit, without a retry. True if any write is left.
+    bool keep_own_to(gathered& own, write_limits const& limits) {
+        bool has_write = false;
         for (auto& w : own.writes) {
-            if (w.write && !is_urgent(command_of(own, w))) w.write.end(budget_, errc::queue_full);
-            has_urgent = has_urgent || w.write;
+            if (!w.write) continue;
+            auto const why = refusal_of(limits, kind_of(command_of(own, w), limits));
+            if (why == errc::ok) has_write = true;
+            else w.write.end(budget_, why);
         }
-        return has_urgent;
+        return has_write;
     }
     /// Refuses own writes of which the command is above the cluster's level: a node may not know it
     /// (rule: all-know-the-level). As leader; a follower's are refused by its leader.
@@ -147,13 +156,14 @@ public:
         refuse_arrivals(self, why, endpoint);
     }
 
-    /// Refuses those for which `rejects(command)` is true. It is asked in the order of `commands`.
-    template <class Endpoint, class Predicate>
-    void reject_if(gathered& own, errc why, member_id self, Endpoint& endpoint, Predicate rejects) {
+    /// Refuses those for which `error_of(command)` is not `ok`, in the order of `commands`.
+    template <class Endpoint, class ErrorOf>
+    void reject_by(gathered& own, member_id self, Endpoint& endpoint, ErrorOf error_of) {
         for (auto& w : own.writes)
-            if (w.write && rejects(command_of(own, w))) refuse(own, w, why);
+            if (auto const why = w.write ? error_of(command_of(own, w)) : errc::ok; why != errc::ok)
+                refuse(own, w, why);
         for (auto& f : std::exchange(arrived_, {})) {
-            if (rejects(f.command.view())) {
+            if (auto const why = error_of(f.command.view()); why != errc::ok) {
                 budget_.give_back(f.command.size());
                 answer(self, f.origin, why, endpoint);
             } else {
