@@ -15,13 +15,13 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/conductor.hpp>
 #include <quorate/driver/context_link.hpp>
-#include <quorate/driver/disk_watch.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
+#include <quorate/driver/space_monitor.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/stuck_log.hpp>
 #include <quorate/driver/type_record.hpp>
@@ -292,11 +292,6 @@ private:
     /// What the job of the disk lane is doing.
     enum class disk_use : std::uint8_t { none, log, types, origin, space };
     static constexpr bool measures_disk = log_stores::measuring_log<store_type>;
-    struct measured_space {
-        explicit measured_space(std::uint64_t reserve_bytes) : watch{reserve_bytes} {}
-        disk_watch watch;
-        std::optional<disk_space> found;  ///< belongs to the job that measures
-    };
     struct unmeasured_space {
         explicit unmeasured_space(std::uint64_t) {}
     };
@@ -511,8 +506,10 @@ private:
     }
     /// Blocks.
     void run_disk() {
-        if (disk_use_ == disk_use::space) return measure();
         if (disk_use_ == disk_use::origin) return conductor_.save_origin(types_);
+        if constexpr (measures_disk)
+            if (disk_use_ == disk_use::space)
+                return space_.measure([this] { return disk_.store().free_space(); });
         if (disk_use_ == disk_use::types) {
             if (auto bad = guarded("the file policy", [&] { return types_.write(); }))
                 types_failure_.get_or_make(std::move(bad));
@@ -602,7 +599,7 @@ private:
         }
         if constexpr (requires { store.expect_snapshot(std::uint64_t{}); })
             store.expect_snapshot(snapshots_.bytes_needed());
-        if constexpr (measures_disk) ask_for_smaller_snapshot(space_.watch.room() / 2);
+        if constexpr (measures_disk) ask_for_smaller_snapshot(space_.room() / 2);
         else if constexpr (requires { store.snapshot_room(); })
             ask_for_smaller_snapshot(store.snapshot_room());
     }
@@ -639,7 +636,7 @@ private:
     /// answer, or it would send all that this node lacks. Its core ignores a reply of session 0.
     void report_full_disk([[maybe_unused]] message const& m) {
         if constexpr (measures_disk) {
-            if (space_.watch.status().level < disk_level::full) return;
+            if (space_.status().level < disk_level::full) return;
             auto const* const probe = std::get_if<messages::append>(&m.body);
             if (!probe || probe->count != 0 || m.to != pump_.raft()->self()) return;
             network_.send({{m.to, m.from, m.term, m.start, messages::heartbeat_reply{}}, {}, {}});
@@ -648,37 +645,26 @@ private:
     bool begin_measuring() {
         if constexpr (measures_disk) {
             if (!is_open() || !pump_.works() || disk_.call() != disk_call::none ||
-                !space_.watch.is_due(pump_.now(), disk_.appended_bytes()))
+                !space_.is_due(pump_.now(), disk_.appended_bytes()))
                 return false;
-            space_.watch.begin(pump_.now(), disk_.appended_bytes(), snapshots_.bytes_needed());
+            space_.begin(pump_.now(), disk_.appended_bytes(), snapshots_.bytes_needed());
         }
         return measures_disk;
-    }
-    /// Blocks. If the store throws, the space is unknown.
-    void measure() {
-        if constexpr (measures_disk) {
-            space_.found.reset();
-            static_cast<void>(guarded("the log store", [&] {
-                space_.found = disk_.store().free_space();
-                return failure{};
-            }));
-        }
     }
     void end_measuring() {
         if constexpr (measures_disk) {
             if (!is_open()) return;
-            auto& watch = space_.watch;
-            auto news = watch.end(space_.found, snapshots_.bytes_needed());
+            auto news = space_.end(snapshots_.bytes_needed());
             if (!news.empty()) says_.notice(std::move(news));
-            says_.board().set(&node_status::disk, watch.status());
-            network_.set_disk_level(watch.status().level);
-            bool const fits = says_.board().now().snapshots.bytes < watch.room();
-            snapshots_.compact_early(fits ? watch.need() : compaction_need::trim);
+            says_.board().set(&node_status::disk, space_.status());
+            network_.set_disk_level(space_.status().level);
+            bool const fits = says_.board().now().snapshots.bytes < space_.room();
+            snapshots_.compact_early(fits ? space_.need() : compaction_need::trim);
         }
     }
     /// A node that does not rest has a batch at each heartbeat.
     instant space_deadline() const {
-        if constexpr (measures_disk && pump_type::rests) return space_.watch.deadline(pump_.now());
+        if constexpr (measures_disk && pump_type::rests) return space_.deadline(pump_.now());
         else return instant::max();
     }
 
@@ -695,7 +681,7 @@ private:
     admin_calls<Policies, pump_type, network_type> admin_;
     snapshots<Policies, network_type> snapshots_;
     conductor<Policies> conductor_;
-    std::conditional_t<measures_disk, measured_space, unmeasured_space> space_;
+    std::conditional_t<measures_disk, space_monitor, unmeasured_space> space_;
     stuck_log stuck_;
     status_waiters status_waiters_;
     core::on_demand<failure> types_failure_;  ///< from the job that writes the record

@@ -7,8 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
-#include <optional>
-#include <quorate/driver/disk_watch.hpp>
+#include <quorate/driver/space_monitor.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
@@ -29,7 +28,7 @@ public:
     host_disk(Files const& files, std::string directory, std::uint64_t reserve_bytes)
         : files_{files}, directory_{std::move(directory)}, watch_{reserve_bytes} {}
 
-    driver::disk_watch const& watch() const { return watch_; }
+    driver::space_monitor const& watch() const { return watch_; }
 
     /// The replica's next snapshot will take about so many bytes. The reserve covers small ones.
     void expect_snapshot(group_id group, std::uint64_t bytes) {
@@ -48,11 +47,11 @@ public:
         return true;
     }
     void measure() {
-        found_.reset();
-        if constexpr (log_stores::measuring_files<Files>) found_ = files_.free_space(directory_);
+        if constexpr (log_stores::measuring_files<Files>)
+            watch_.measure([this] { return files_.free_space(directory_); });
     }
     /// Returns a line for the operator if there is news.
-    std::string end() { return watch_.end(found_, largest_snapshots()); }
+    std::string end() { return watch_.end(largest_snapshots()); }
 
 private:
     /// Each new snapshot replaces an old one, so only those that are written at once need room.
@@ -69,8 +68,7 @@ private:
 
     Files files_;
     std::string directory_;
-    std::optional<disk_space> found_;  ///< belongs to `measure` until `end`
-    driver::disk_watch watch_;
+    driver::space_monitor watch_;
     std::map<group_id, std::uint64_t> large_snapshots_;
 };
 

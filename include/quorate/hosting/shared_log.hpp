@@ -245,7 +245,7 @@ public:
             space_.begin(now, journal_.written()))
             start_job(measuring_lane);
     }
-    driver::disk_watch const& space() const { return space_.watch(); }
+    driver::space_monitor const& space() const { return space_.watch(); }
     std::vector<compaction_planner::replica> replica_sizes() const {
         std::vector<compaction_planner::replica> all;
         journal_.images().for_each([&](group_image const& image) {
@@ -472,10 +472,7 @@ private:
     }
     /// Blocks.
     void run_job(lane which) {
-        if (which == measuring_lane) {
-            auto const measure = [&] { return space_.measure(), failure{}; };
-            return static_cast<void>(driver::guarded("the file policy", measure));
-        }
+        if (which == measuring_lane) return space_.measure();
         if (which == removal_lane) {
             auto const remove = [&] { return directories_.remove(), failure{}; };
             return static_cast<void>(driver::guarded("the file policy", remove));

@@ -1,9 +1,10 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_DRIVER_DISK_WATCH_HPP
-#define QUORATE_DRIVER_DISK_WATCH_HPP
+#ifndef QUORATE_DRIVER_SPACE_MONITOR_HPP
+#define QUORATE_DRIVER_SPACE_MONITOR_HPP
 
 #include <algorithm>
+#include <boost/core/no_exceptions_support.hpp>
 #include <chrono>
 #include <cstdint>
 #include <optional>
@@ -19,11 +20,11 @@
 namespace quorate::inline v1::driver {
 
 /// Decides when to measure the free space of a disk, and what the result means
-/// (rule: limits-reject-before-the-append). A value: time and measurements come in.
-class disk_watch {
+/// (rule: limits-reject-before-the-append). Only `measure` runs outside the owner's strand.
+class space_monitor {
 public:
     /// See `node_options::disk_reserve_bytes`.
-    explicit disk_watch(std::uint64_t reserve_bytes)
+    explicit space_monitor(std::uint64_t reserve_bytes)
         : reserve_max_{reserve_bytes}, reserve_{reserve_bytes} {}
 
     /// Whether to measure now. `written` counts all bytes that were given to the log.
@@ -44,17 +45,26 @@ public:
         written_ = written;
         snapshot_bytes_ = snapshot_bytes;
     }
+    /// Call between `begin` and `end`. `free_space()` may block; if it throws, the space is
+    /// unknown.
+    template <class FreeSpace>
+    void measure(FreeSpace free_space) {
+        found_.reset();
+        BOOST_TRY { found_ = free_space(); }
+        BOOST_CATCH(...) {}
+        BOOST_CATCH_END
+    }
     /// Takes the result, and returns a line for the operator if there is news. A snapshot may have
     /// been written or removed meanwhile. The smaller `snapshot_bytes` counts, so that its space is
     /// not counted both as used and as needed.
-    std::string end(std::optional<disk_space> space, std::uint64_t snapshot_bytes) {
+    std::string end(std::uint64_t snapshot_bytes) {
         is_measuring_ = false;
         auto const before = status_.level;
         status_ = {};
-        if (space) {
-            reserve_ = std::min(reserve_max_, space->capacity / 4);
+        if (found_) {
+            reserve_ = std::min(reserve_max_, found_->capacity / 4);
             auto const snapshots = std::min(snapshot_bytes_, snapshot_bytes);
-            status_ = {level_of(space->available, snapshots), space->available,
+            status_ = {level_of(found_->available, snapshots), found_->available,
                        reserve_ + snapshots};
         }
         auto const reported = [](disk_level l) { return std::max(l, disk_level::tight); };
@@ -103,6 +113,7 @@ private:
     std::uint64_t written_ = 0;
     std::uint64_t snapshot_bytes_ = 0;
     instant due_at_ = instant::min();
+    std::optional<disk_space> found_;  ///< belongs to `measure` until `end`
     disk_status status_;
     bool is_measuring_ = false;
 };

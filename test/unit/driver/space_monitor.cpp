@@ -3,10 +3,10 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <optional>
-#include <quorate/driver/disk_watch.hpp>
+#include <quorate/driver/space_monitor.hpp>
+#include <stdexcept>
 
-BOOST_AUTO_TEST_SUITE(driver_disk_watch)
+BOOST_AUTO_TEST_SUITE(driver_space_monitor)
 
 using namespace quorate;
 using namespace std::chrono_literals;
@@ -15,9 +15,10 @@ namespace {
 constexpr std::uint64_t mebibyte = 1U << 20U;
 
 disk_level level_at(std::uint64_t available, std::uint64_t capacity, std::uint64_t snapshot) {
-    driver::disk_watch watch{100 * mebibyte};
+    driver::space_monitor watch{100 * mebibyte};
     watch.begin({}, 0, snapshot * mebibyte);
-    watch.end(disk_space{available * mebibyte, capacity * mebibyte}, snapshot * mebibyte);
+    watch.measure([&] { return disk_space{available * mebibyte, capacity * mebibyte}; });
+    watch.end(snapshot * mebibyte);
     return watch.status().level;
 }
 }  // namespace
@@ -32,14 +33,15 @@ BOOST_AUTO_TEST_CASE(the_levels_follow_the_reserve_and_the_next_snapshot) {
 }
 
 BOOST_AUTO_TEST_CASE(it_measures_each_second_and_after_many_bytes) {
-    driver::disk_watch watch{80 * mebibyte};
+    driver::space_monitor watch{80 * mebibyte};
     BOOST_TEST(watch.is_due({}, 0));
     watch.begin({}, 0, 0);
     BOOST_TEST(!watch.is_due(instant{1s}, 0));
-    BOOST_TEST(watch.end(std::nullopt, 0).empty());
+    watch.measure([]() -> disk_space { throw std::runtime_error{"unknown"}; });
+    BOOST_TEST(watch.end(0).empty());
     BOOST_TEST(!watch.is_due(instant{999ms}, 10 * mebibyte - 1));
     BOOST_TEST((watch.is_due(instant{1s}, 0) && watch.is_due({}, 10 * mebibyte)));
-    BOOST_TEST(!driver::disk_watch{0}.is_due(instant{1s}, 10 * mebibyte));
+    BOOST_TEST(!driver::space_monitor{0}.is_due(instant{1s}, 10 * mebibyte));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
