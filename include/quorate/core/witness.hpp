@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/core/state.hpp>
+#include <quorate/membership/configuration.hpp>
 #include <quorate/types.hpp>
 #include <variant>
 
@@ -17,10 +18,6 @@
 /// functions only decide how far a leader sends its log to one. The leader *leans* on its witnesses
 /// while the other voters, the *data voters*, cannot commit alone.
 namespace quorate::inline v1::core {
-
-/// A witness gets committed entries with each heartbeat, or as soon as it lacks this many. So it
-/// syncs far less often than the data voters.
-inline constexpr std::uint64_t witness_batch = 256;
 
 /// What would be committed if every witness held the log up to `held`.
 template <class Rules>
@@ -70,7 +67,7 @@ log_index witness_limit(state<Rules> const& s, leader& l, peer const& p) {
     auto& k = *l.leaning;
     if (k.is_on) k.sent = std::max(k.sent, commit_with(s, l, s.log.last_index()));
     bool const is_due = p.next <= std::max(l.commit_before, k.sent) || k.is_on ||
-                        p.next + witness_batch <= next(s.commit);
+                        p.next + membership::witness_batch <= next(s.commit);
     return is_due ? std::max(s.commit, k.sent) : log_index{};
 }
 

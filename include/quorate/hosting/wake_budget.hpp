@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstdint>
 #include <quorate/time.hpp>
+#include <quorate/timing/rate_limiter.hpp>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -58,11 +59,10 @@ public:
     /// Every stamp that wakes a group needs a turn, and a strained host with many awake groups
     /// gives a twentieth as many (rule: stamps-are-paced). `overdue` is as above.
     bool take_urgent_turn(instant now, bool is_stamp, duration overdue = {}) {
-        if (now + (is_stamp ? 1 : 2) * heartbeat_interval_ < urgent_until_) return false;
         bool const is_slow =
             is_stamp && awake_max_ / 16 < awake_ && is_strained(std::max(delay_, overdue));
-        urgent_until_ = std::max(urgent_until_, now) + (is_slow ? 20 : 1) * urgent_interval_;
-        return true;
+        return urgent_.take(now, (is_slow ? 20 : 1) * urgent_interval_,
+                            (is_stamp ? 1 : 2) * heartbeat_interval_);
     }
     /// When a group whose stamp got no turn should ask again. These times follow each other at the
     /// rate of wakes, so that thousands of waiting groups do not keep the host busy.
@@ -79,7 +79,7 @@ private:
     std::uint32_t awake_max_;
     duration heartbeat_interval_;
     duration urgent_interval_;
-    instant urgent_until_ = instant::min();  ///< when the turns that were taken are paid off
+    timing::rate_limiter urgent_;
     instant last_retry_ = instant::min();
     std::uint32_t left_;
     std::uint32_t awake_ = 0;

@@ -38,6 +38,10 @@ struct member {
 inline constexpr std::size_t members_max = 64;
 inline constexpr std::size_t address_size_max = 255;
 
+/// A witness gets committed entries with each heartbeat, or as soon as it lacks this many. So it
+/// syncs far less often than the data voters.
+inline constexpr std::uint64_t witness_batch = 256;
+
 /// A quorum system bound to stores: each member has a pair (id, incarnation) and an address. A
 /// member whose id is in `quorum.members()` votes; any other member is a learner. A voter's id that
 /// no member has is a vacant seat. No node answers for it, so it helps no quorum. When the disk of

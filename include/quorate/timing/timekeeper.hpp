@@ -10,6 +10,7 @@
 #include <quorate/options.hpp>
 #include <quorate/time.hpp>
 #include <quorate/timing/functions.hpp>
+#include <quorate/timing/rate_limiter.hpp>
 #include <quorate/timing/stamp_schedule.hpp>
 #include <quorate/timing/time_estimate.hpp>
 #include <quorate/types.hpp>
@@ -68,11 +69,7 @@ public:
 
     /// Whether one more urgent command may use a full disk's reserve. A flood of them would soon
     /// exhaust it, which stops the time (rule: renewals-pass-limits).
-    bool take_reserve() {
-        if (now_ + reserve_burst <= reserve_until_) return false;
-        reserve_until_ = std::max(reserve_until_, now_) + reserve_interval;
-        return true;
-    }
+    bool take_reserve() { return reserve_.take(now_, reserve_interval, reserve_burst); }
 
     /// `admits_stamps`: the cluster's level does.
     plan end_batch(replica_view const& r, bool admits_stamps = true) {
@@ -97,13 +94,13 @@ public:
 
 private:
     static constexpr duration reserve_interval = std::chrono::milliseconds{1};
-    static constexpr duration reserve_burst = std::chrono::seconds{1};
+    static constexpr duration reserve_burst = std::chrono::seconds{1} - reserve_interval;
 
     time_estimate estimate_;
     stamp_schedule schedule_;
     instant now_{};
     cluster_time due_ = cluster_time::max();  ///< as planned at the end of the last batch
-    instant reserve_until_ = instant::min();
+    rate_limiter reserve_;
     bool must_warn_ = false;
 };
 

@@ -35,7 +35,7 @@ inline std::string version_of(announced_addresses const& a) {
 }
 
 /// A witness gets entries late and in batches, so only a larger lag than this is shown.
-inline constexpr std::uint64_t witness_lag_allowed = 512;
+inline constexpr std::uint64_t witness_lag_allowed = 2 * membership::witness_batch;
 
 struct member_view {
     node_id id;
