@@ -19,8 +19,11 @@
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/hosting/catalog_hooks.hpp>
 #include <quorate/hosting/check_options.hpp>
+#include <quorate/hosting/creation_claims.hpp>
+#include <quorate/hosting/group_destruction.hpp>
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/hosted_policies.hpp>
+#include <quorate/hosting/hosted_replica.hpp>
 #include <quorate/hosting/links.hpp>
 #include <quorate/hosting/pending_change.hpp>
 #include <quorate/hosting/preferred_leader.hpp>
@@ -36,15 +39,12 @@
 
 namespace quorate::inline v1::hosting {
 
-/// Completes a call to a host. `message_of` its error is the failure's text.
-inline void end_call(driver::plain_operation& op, failure const& why) {
-    driver::complete(op, driver::as_error_code(why.code, why.text));
-}
-
 /// The replicas of an open host. It starts their nodes, restarts, stops and drops them, and
 /// completes the calls that create, destroy and drop groups. Used on the host's strand.
 template <class Policies>
-class replica_set : public std::enable_shared_from_this<replica_set<Policies>> {
+class replica_set : public std::enable_shared_from_this<replica_set<Policies>>,
+                    public creation_claims<Policies>,
+                    public group_destruction<Policies> {
 public:
     using node_type = replica_node<Policies>;
     using quorum = quorum_of<Policies>;
@@ -125,35 +125,6 @@ public:
         r->creators.erase(at);
     }
 
-    /// Removes all other members, waits until they have dropped their replicas, and drops this one.
-    /// They learn of their removal only from this replica. The intent is logged first, so that this
-    /// host finishes the work after a crash (rule: destruction-is-logged).
-    void destroy(group_id group, quorum alone, std::uint64_t id, operation op) {
-        if (obeys_catalog()) return host_.catalog->destroy(group, id, std::move(op));
-        auto* const r = find(group);
-        if (!r) return end_call(op, missing());
-        if (r->at != stage::running) return end_call(op, not_running());
-        if (r->destruction && r->destruction->op)
-            return end_call(
-                op, {errc::change_in_progress, "the group is already being destroyed; wait"});
-        auto const status = r->node->status();
-        if (auto bad = check_leads(status)) return end_call(op, bad);
-        if (!r->destruction) r->destruction = std::make_unique<destruction>();
-        r->destruction->op = std::move(op);
-        if (r->destruction->is_alone) return;
-        auto pending = host_.log->pending(group);
-        if (pending.what != pending_change::kind::destruction)
-            pending = {pending_change::kind::destruction};
-        for (auto const& m : status.members)
-            if (m.who.id != host_.options.id) pending.add({m.who.id});
-        host_.log->save_pending(group, pending);
-        continue_destruction(group, *r, [this, group, q = std::move(alone)](replica& same) {
-            ask<driver::requests::change<quorum>>(
-                same, on_node(group, &replica_set::on_alone),
-                wanted_membership<quorum>{.members = {{host_.options.id, {}}}, .quorum = q});
-        });
-    }
-
     void drop(group_id group, operation op) {
         auto* const r = find(group);
         if (!r || is_catalog(group)) return end_call(op, missing());
@@ -214,7 +185,7 @@ public:
         if (!is_present && !r->creators.empty() && r->node && !r->node->status().cluster)
             if (auto bad = refuse_replica(at, host_.over->table().limits_of(at)))
                 end_creations(*r, bad);
-        if (r->destruction) finish_if_alone(group, *r);
+        if (r->destruction) this->finish_if_alone(group, *r);
     }
     screening screen(group_id group, node_id from, introduction const& i,
                      local_identity const& own) {
@@ -224,13 +195,14 @@ public:
         if (hello && is_from_admitter(*hello)) note_invitation(group, *r, *hello);
         if (own.cluster) return {};
         r->intent.is_creator = is_creator(own);
-        if (hello && !hello->only_asks) return screen_hello(group, *r, hello->sender);
+        if (hello && !hello->only_asks) return this->screen_hello(group, *r, hello->sender);
         if (auto const* const reply = std::get_if<transports::hello_reply>(&i.what))
-            on_reply_to_creator(group, *r, *reply);
+            this->on_reply_to_creator(group, *r, *reply);
         // `absent` ends no claim: a creator also says it when its node stops.
         if (auto const* const a = std::get_if<introduction::answer>(&i.what)) {
-            if (!a->reply.refusal) on_claimant(group, *r, from, a->reply.identity.sender);
-            else if (a->reply.refusal.code == errc::wrong_group) on_claimant(group, *r, from, {});
+            if (!a->reply.refusal) this->on_claimant(group, *r, from, a->reply.identity.sender);
+            else if (a->reply.refusal.code == errc::wrong_group)
+                this->on_claimant(group, *r, from, {});
         }
         return {};
     }
@@ -264,57 +236,24 @@ public:
             if (!why) continue;
             end_creations(r, *why);
             for (auto& op : r.droppers) end_call(op, *why);
-            end_destruction(r, *why);
+            this->end_destruction(r, *why);
         }
     }
 
 private:
-    using engine_type = typename node_type::engine_type;
-    using plan_type = driver::bootstrap_plan<quorum>;
-    using creator = std::pair<std::uint64_t, operation>;
-    using strand_type = typename links<Policies>::strand_type;
-    using timer_type = typename Policies::clock::template timer<strand_type>;
+    friend creation_claims<Policies>;
+    friend group_destruction<Policies>;
 
+    using engine_type = typename node_type::engine_type;
+    using replica = hosted_replica<Policies>;
+    using stage = replica_stage;
+    using plan_type = typename replica::plan_type;
+    using creator = typename replica::creator;
+    using timer_type = typename replica::timer_type;
+    using strand_type = typename links<Policies>::strand_type;
     using network_type =
         driver::network<typename hosted_policies<Policies>::transport, strand_type>;
     static_assert(decltype(std::declval<network_type&>().host())::is_complete);
-
-    enum class stage : std::uint8_t {
-        queued,    ///< waits in the sweep, and then for the log
-        starting,  ///< its node opens its store
-        running,
-        stopping,
-        stopped,  ///< also: declined by the program
-        dropping,
-    };
-    struct destruction {
-        operation op;  ///< none while the host follows an interrupted destruction by itself
-        /// Bounds the wait for the removed members; before that, it paces `follow_destruction`.
-        std::unique_ptr<timer_type> timer;
-        bool is_alone = false;         ///< the other members are removed
-        bool was_interrupted = false;  ///< an earlier attempt may still take effect
-    };
-    struct replica {
-        std::shared_ptr<node_type> node;
-        std::uint64_t run = 0;            ///< numbers the nodes of this host
-        std::unique_ptr<plan_type> plan;  ///< of a creation that no node has been given yet
-        std::vector<creator> creators;    ///< they wait for the first commit
-        std::vector<operation> droppers;
-        std::unique_ptr<replica_set::destruction> destruction;
-        /// Runs while a leader may act on this replica's answer to its question.
-        std::unique_ptr<timer_type> invitation;
-        log_index invited_at;               ///< of that leader's newest configuration
-        std::unique_ptr<timer_type> grace;  ///< delays the replacement of a joiner
-        /// After `came_second`, the creators wait this long for the group to name the replica.
-        std::unique_ptr<timer_type> admission;
-        stage at = stage::stopped;
-        replica_intent intent;
-        claimant_state claimants = claimant_state::unknown;  ///< by the last probe
-        bool is_claim_staged = false;                        ///< and not durable yet
-        bool is_opening = false;
-        bool hands_over = false;
-        bool has_started = false;  ///< the start of `node` has succeeded
-    };
 
     struct without_status {
         static constexpr bool is_request = true;
@@ -345,15 +284,12 @@ private:
     static void end_creations(replica& r, failure const& why) {
         for (auto& c : std::exchange(r.creators, {})) end_call(c.second, why);
     }
-    static void end_destruction(replica& r, failure const& why) {
-        if (auto const d = std::exchange(r.destruction, {}); d && d->op) end_call(d->op, why);
-    }
 
     /// A handler for an operation of the group's current node. It calls `step` on the strand,
     /// unless the replica has another node by then.
-    template <class... Results>
+    template <class Part, class... Results>
     auto on_node(group_id group,
-                 void (replica_set::*step)(group_id, replica&, error_code, Results const&...)) {
+                 void (Part::*step)(group_id, replica&, error_code, Results const&...)) {
         return boost::asio::bind_executor(
             host_.over->strand(), [self = this->shared_from_this(), group, run = find(group)->run,
                                    step](error_code ec, Results const&... results) {
@@ -415,104 +351,6 @@ private:
                 if (auto bad = plan.check_role(m.id, is_witness(l->who.store))) return bad;
         }
         return {};
-    }
-
-    // ---- creations that compete for an empty replica (rule: one-creation-at-a-time)
-
-    /// Claims the replica for a creation. Errors: wrong_cluster if that creation must fail, and
-    /// change_in_progress if it should try again.
-    failure claim(group_id group, replica& r, std::string const& first_members,
-                  pending_change::host const& by) {
-        auto const self = host_.options.id;
-        auto const list = checksum_of_list(first_members);
-        auto held = host_.log->pending(group);
-        if (!r.plan && !r.intent.is_creator) release_claim(held, self);
-        bool const is_granted = try_claim(held, list, by);
-        host_.log->save_pending(group, held);
-        auto const seen = std::exchange(r.claimants, claimant_state::unknown);
-        if (is_granted) return {};
-        auto const text = codecs::concat(
-            {"host ", self.value, " takes part in another creation of this group, started by host ",
-             held.hosts.empty() ? self.value : held.hosts.front().id.value});
-        if (must_yield(list, held, held.has(self) ? claimant_state::creating : seen))
-            return {errc::wrong_cluster, text + "; use that group, or choose another number"};
-        for (auto const& h : held.hosts)
-            if (h.id != self) host_.over->probe(group, h.id, h.address);
-        return {errc::change_in_progress,
-                text + "; if that host is permanently lost, drop the empty replica"};
-    }
-    /// Claims the replica for this host's own creation, unless it has the group. Precondition: it
-    /// has a plan.
-    failure claim_for_plan(group_id group, replica& r) {
-        auto const image = host_.log->image_of(group);
-        if (!image || image->log.last()) return {};
-        auto const self = host_.options.id;
-        bool const group_exists = r.claimants == claimant_state::has_group;
-        if (auto bad = claim(group, r, r.plan->text(), {self})) return bad;
-        if (group_exists) {
-            r.claimants = claimant_state::has_group;  // `launch` asks again
-            return {};
-        }
-        // Another creator with the same list may have counted this replica as a joiner, and would
-        // not give way to it in time.
-        failure busy;
-        for (auto const& h : host_.log->pending(group).hosts) {
-            if (h.id == self) continue;
-            host_.over->probe(group, h.id, h.address);
-            busy.code = errc::change_in_progress;
-        }
-        return busy;
-    }
-    /// The node answers a creator only when its claim is durable.
-    screening screen_hello(group_id group, replica& r, local_identity const& who) {
-        // A session that a joiner begins would let this creator count on it without a claim.
-        if (!is_creator(who)) return {.is_postponed = !who.cluster && r.intent.is_creator};
-        if (obeys_catalog())  // (rule: live-before-the-first-entry)
-            return {.refusal = {errc::wrong_cluster,
-                                "these hosts have a catalog; create the group at one of them"}};
-        if (r.is_claim_staged) return {.is_postponed = true};
-        auto const before = host_.log->pending(group);
-        if (auto bad = claim(group, r, who.first_members, {who.self.id, who.address}))
-            return {.refusal = std::move(bad)};
-        if (before == host_.log->pending(group)) return {};
-        r.is_claim_staged = true;
-        host_.log->when_durable([self = this->shared_from_this(), group](failure const& bad) {
-            auto* const claimed = self->find(group);
-            if (bad || !claimed) return;
-            claimed->is_claim_staged = false;
-            self->host_.over->resume(group);
-        });
-        return {.is_postponed = true};
-    }
-    /// That host has said what its replica does; `now` is empty if it has none.
-    void on_claimant(group_id group, replica& r, node_id id, local_identity const& now) {
-        auto held = host_.log->pending(group);
-        if (!held.has(id)) return;
-        if (now.cluster) {
-            r.claimants = claimant_state::has_group;
-        } else if (is_creator(now) && checksum_of_list(now.first_members) == held.list) {
-            r.claimants = claimant_state::creating;
-        } else {
-            r.claimants = claimant_state::unknown;
-            release_claim(held, id);
-            host_.log->save_pending(group, held);
-        }
-    }
-    /// A creator that must yield restarts as a joiner, which frees the replicas that it claimed.
-    void on_reply_to_creator(group_id group, replica& r, transports::hello_reply const& reply) {
-        if (!r.intent.is_creator) return;
-        auto const& refusal = reply.refusal;
-        if (auto const& who = reply.identity.sender; !refusal && is_creator(who)) {
-            // This replica's hello has begun a session, so the other creator counts on it too.
-            auto held = host_.log->pending(group);
-            if (!held.hosts.empty() && held.list == checksum_of_list(who.first_members))
-                held.add({who.self.id, who.address});
-            host_.log->save_pending(group, held);
-        }
-        if (refusal.code != errc::wrong_cluster || r.plan || r.at != stage::running) return;
-        end_creations(r, {errc::change_in_progress, transports::printable(refusal.text)});
-        r.intent.must_restart = true;
-        stop(r);
     }
 
     // ---- starting
@@ -616,7 +454,7 @@ private:
         ++nodes_;
         using request = driver::requests::start<quorum>;
         auto started = on_node(group, &replica_set::on_started);
-        r->intent.is_creator = r->plan && !claim_for_plan(group, *r);
+        r->intent.is_creator = r->plan && !this->claim_for_plan(group, *r);
         if (auto const plan = r->intent.is_creator ? std::exchange(r->plan, {}) : nullptr)
             ask<request>(*r, std::move(started), driver::start_call::bootstrap, plan->members,
                          plan->quorum);
@@ -637,11 +475,7 @@ private:
         note_started(r);
         if (r.intent.must_drop || is_closing_) stop(r);
         else follow_plan(group, r);
-        if (is_doomed) {
-            r.destruction = std::make_unique<destruction>();
-            r.destruction->was_interrupted = true;
-            follow_destruction(group, r);
-        }
+        if (is_doomed) this->resume_destruction(group, r);
         host_.on_progress();
     }
     void note_started(replica& r) {
@@ -668,7 +502,7 @@ private:
         r.grace.reset();
         if (r.at != stage::running) return;
         if (r.node->status().state != run_state::waiting) return r.plan.reset();
-        if (auto const bad = claim_for_plan(group, r)) {
+        if (auto const bad = this->claim_for_plan(group, r)) {
             if (bad.code != errc::wrong_cluster) return await_creator(group, r);
             r.plan.reset();
             return end_creations(r, {errc::change_in_progress, bad.text});
@@ -737,9 +571,10 @@ private:
         auto const fate = fate_of(last, r.intent);
         auto const why =
             last.failure ? last.failure : failure{errc::not_running, "the node was stopped"};
-        end_destruction(r, {errc::outcome_unknown,
-                            "the replica stopped while its group was being destroyed; repeat the "
-                            "request if the group still exists"});
+        this->end_destruction(
+            r, {errc::outcome_unknown,
+                "the replica stopped while its group was being destroyed; repeat the "
+                "request if the group still exists"});
         if (fate == replica_fate::restart && !is_closing_) {
             restart(group, r, last);
         } else {
@@ -793,78 +628,6 @@ private:
         host_.board.erase(group);
         replicas_.erase(group);
         tell_catalog(group);
-    }
-
-    // ---- destroying
-
-    static failure check_leads(node_status const& s) {
-        if (s.is_leader()) return {};
-        if (s.state != run_state::running) return not_running();
-        if (!s.leader) return {errc::no_leader, "the group has no known leader; try again soon"};
-        return {errc::not_leader,
-                codecs::concat({"destroy the group at its leader, host ", s.leader.value})};
-    }
-    /// Calls `step(replica&)` when all that is staged is durable, unless the node has stopped.
-    template <class Step>
-    void continue_destruction(group_id group, replica& r, Step const& step) {
-        host_.log->when_durable(
-            [self = this->shared_from_this(), group, run = r.run, step](failure const& bad) {
-                auto* const same = self->find(group);
-                if (!bad && same && same->run == run && same->destruction) step(*same);
-            });
-    }
-    void on_alone(group_id group, replica& r, error_code ec, change_report const& report) {
-        if (!r.destruction) return;
-        if (!ec) return await_removed_members(group, r);
-        auto& d = *r.destruction;
-        failure const why{static_cast<errc>(ec.value()), report.text};
-        d.was_interrupted = d.was_interrupted || why.code == errc::outcome_unknown;
-        if (!d.was_interrupted) return give_up_destruction(group, r, why);
-        auto op = std::exchange(d.op, {});
-        follow_destruction(group, r);
-        end_call(op, why);
-    }
-    /// Finds out whether an interrupted attempt has removed the other members.
-    void follow_destruction(group_id group, replica& r) {
-        wait(group, r, until::leader_known, &replica_set::judge_destruction);
-    }
-    void judge_destruction(group_id group, replica& r, error_code ec) {
-        if (ec || !r.destruction || r.destruction->op || r.destruction->is_alone) return;
-        auto const s = r.node->status();
-        auto const image = host_.log->image_of(group);
-        if (!image || !has_settled_members<quorum>(s, image->log, Policies::terms::name))
-            return after(r.destruction->timer, host_.options.node.core.heartbeat_interval, group,
-                         &replica_set::follow_destruction);
-        if (is_only_member(s)) await_removed_members(group, r);
-        else give_up_destruction(group, r, {});
-    }
-    /// The group lives on. A caller hears of that only when no restart can resume the destruction.
-    void give_up_destruction(group_id group, replica& r, failure const& why) {
-        host_.log->save_pending(group, {});
-        if (!r.destruction->op) return r.destruction.reset();
-        r.destruction->is_alone = false;
-        r.destruction->timer.reset();
-        continue_destruction(group, r, [why](replica& same) { end_destruction(same, why); });
-    }
-    void await_removed_members(group_id group, replica& r) {
-        r.destruction->is_alone = true;
-        after(r.destruction->timer, host_.options.node.forward_timeout, group,
-              &replica_set::finish_destruction);
-        finish_if_alone(group, r);
-    }
-    void finish_if_alone(group_id group, replica& r) {
-        auto const has_left = [&](auto const& h) { return host_.board.is_absent(group, h.id); };
-        if (!r.destruction->is_alone) return;
-        auto const pending = host_.log->pending(group);
-        if (std::ranges::all_of(pending.hosts, has_left)) finish_destruction(group, r);
-    }
-    void finish_destruction(group_id group, replica& r) {
-        if (!is_only_member(r.node->status()))
-            return give_up_destruction(
-                group, r,
-                {errc::membership_changed,
-                 "cannot destroy the group: a member was added in the meantime; try again"});
-        drop(group, std::move(std::exchange(r.destruction, {})->op));
     }
 
     parts host_;
