@@ -186,7 +186,7 @@ PARTS = {
                           "backups")}),
     "host": Part(
         "many groups in one process", "host.hpp",
-        {"host_status": Layer("hosting/status.hpp hosting/log_figures.hpp "
+        {"host_status": Layer("hosting/status.hpp hosting/log_figures.hpp hosting/diagnosis.hpp "
                               "hosting/preferred_leader.hpp hosting/group_set.hpp "
                               "hosting/placement.hpp", "values codecs membership status",
                               "host_status"),

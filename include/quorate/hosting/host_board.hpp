@@ -87,15 +87,10 @@ public:
         }
         return found;
     }
-    /// Adds all replicas to the counts of a `summary`.
-    void count(host_status& all) const {
-        for (auto some = replicas({}, 16); !some.empty(); some = replicas(some.back().group, 16))
-            for (auto const& r : some) count_replica(all, r);
-    }
 
     // ---- on the strand
 
-    /// Calls `change(host_status&)`. The counts of groups are filled in by `count`.
+    /// Calls `change(host_status&)`. The counts of groups are filled in by `host::status`.
     template <class F>
     void update(F change) {
         std::lock_guard const lock{guard_};

@@ -16,6 +16,7 @@
 #include <quorate/hosting/catch_up.hpp>
 #include <quorate/hosting/check_options.hpp>
 #include <quorate/hosting/compaction_planner.hpp>
+#include <quorate/hosting/diagnosis.hpp>
 #include <quorate/hosting/exposure_watch.hpp>
 #include <quorate/hosting/host_board.hpp>
 #include <quorate/hosting/host_calls.hpp>
@@ -500,7 +501,9 @@ QUORATE_OF_ENGINE boost::intrusive_ptr<links<Policies>> const& host_engine<Polic
 template <class Policies>
 QUORATE_OF_ENGINE host_status host_engine<Policies>::status() const {
     auto all = summary();
-    board().count(all);
+    for (auto some = board().replicas({}, 16); !some.empty();
+         some = board().replicas(some.back().group, 16))
+        for (auto const& r : some) count_replica(all, r);
     return all;
 }
 template <class Policies>

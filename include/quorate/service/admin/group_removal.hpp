@@ -7,6 +7,7 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/hosting/diagnosis.hpp>
 #include <quorate/hosting/status.hpp>
 #include <quorate/service/admin/cluster_answer.hpp>
 #include <quorate/service/admin/group_path.hpp>

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <optional>
+#include <quorate/hosting/diagnosis.hpp>
 #include <quorate/hosting/status.hpp>
 #include <quorate/service/admin/answer_json.hpp>
 #include <quorate/service/admin/cluster_view.hpp>

@@ -9,6 +9,7 @@
 #include <deque>
 #include <memory>
 #include <optional>
+#include <quorate/hosting/diagnosis.hpp>
 #include <quorate/hosting/status.hpp>
 #include <quorate/service/admin/desk.hpp>
 #include <quorate/service/admin/group_requests.hpp>

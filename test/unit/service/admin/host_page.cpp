@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <quorate/hosting/diagnosis.hpp>
 #include <quorate/service/admin/host_page.hpp>
 #include <string>
 
