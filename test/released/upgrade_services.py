@@ -228,6 +228,15 @@ def nodes(old: pathlib.Path, new: pathlib.Path) -> None:
             upgrade.run()
 
 
+def nodes_with_list(old: pathlib.Path, new: pathlib.Path) -> None:
+    with Cluster(old / "stock") as cluster:
+        cluster.add_flags("--autopilot", "--found", cluster.members())
+        for server in cluster:
+            server.start()
+        with loaded_nodes(cluster.await_ready(), old, new) as upgrade:
+            upgrade.run()
+
+
 def nodes_with_witness(old: pathlib.Path, new: pathlib.Path) -> None:
     with Cluster(old / "stock", ids=[1, 2]) as cluster:
         cluster.add(3, str(old / "quorate_witness"))
@@ -319,7 +328,7 @@ def main() -> None:
     has_witnesses = has_flag(given.old / "stock", "--witness")
     scenarios = [nodes, nodes_with_witness if has_witnesses else first_witness, hosts]
     if has_flag(given.old / "shard_server", "--found"):
-        scenarios += [hosts_with_catalog, hosts_with_witness]
+        scenarios += [nodes_with_list, hosts_with_catalog, hosts_with_witness]
     by_name = {scenario.__name__: scenario for scenario in scenarios}
     if not set(given.scenarios) <= set(by_name):
         parser.error(f"the scenarios for this release are {', '.join(by_name)}")
