@@ -142,9 +142,9 @@ inline server_link http_link(credentials const& own) {
     return {{.program = "quoratectl",
              .no_server = "; --at needs the address of a program's admin port",
              .leader_unseen = ", but its admin port could not be used (--at takes its address)",
-             .no_cluster =
-                 "these servers belong to no cluster yet: give --at the address of a "
-                 "member, or bootstrap one of them; with --autopilot, start all listed servers",
+             .no_cluster = "these servers belong to no cluster yet: give --at the address of a "
+                           "member; with --autopilot, start all listed servers and read their "
+                           "logs, and otherwise bootstrap one of them",
              .second_cluster =
                  own.group ? "Run 'groups trouble' without --group for advice"
                            : "If one of them was bootstrapped by mistake, empty its directory "

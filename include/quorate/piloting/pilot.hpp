@@ -142,7 +142,9 @@ private:
             if (status_.state == autopilot_state::idle) describe_voters(s);
         }
         status_.could_survive_more = !unused.empty();
-        if (!unused.empty()) status_.text += "; " + unused;
+        // After a restore, an operator who followed this advice would keep the voters from
+        // returning.
+        if (!unused.empty() && !owed_voters(s, options_)) status_.text += "; " + unused;
         status_.needs_operator = needs_operator(s, is_paused, found, needed_operator);
         if (!found.obstacle.empty() && (status_.needs_operator || !s.has_level))
             warn_once(found.obstacle);

@@ -101,9 +101,9 @@ inline std::string awaited_voters_text(situation const& s, autopilot_options con
         if (auto const* const m = s.member(id); !m || m->health != server_health::working)
             missing.push_back(id);
     if (missing.empty()) return "";
-    return codecs::concat({"the restored cluster has one voter until the servers ",
-                           membership::ids_text(missing),
-                           " work; start them, or choose other voters with `quoratectl system`"});
+    return codecs::concat(
+        {"the restored cluster has one voter until the servers ", membership::ids_text(missing),
+         " work; if they are gone for good, choose other voters with `quoratectl system`"});
 }
 
 }  // namespace quorate::inline v1::piloting

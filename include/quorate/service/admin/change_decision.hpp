@@ -123,15 +123,16 @@ std::string plan_text(membership_report<Quorum> const& now, membership::plan<Quo
         text += "WARNING: the cluster is exposed, so it now survives fewer failures than shown\n";
     for (auto const& m : now.members) {
         auto const warning = "WARNING: node " + std::to_string(m.what.who.id.value);
+        if (!m.votes && (plan.steps.empty() || !plan.steps.back().is_voter(m.what.who))) continue;
         if (m.reachable == reachability::no || m.other_store)
             text += warning + " is down, so the cluster now survives fewer failures than shown\n";
         if (m.refuses)
             text += warning +
                     " refuses the leader's log entries, so it cannot help to commit (see "
                     "doc/repair.md): stop no other node\n";
-        if (m.votes && m.is_full)
+        if (m.is_full)
             text += warning + " has a full disk, so it cannot help to commit: stop no other node\n";
-        if (m.votes && m.is_far_behind && m.reachable == reachability::yes)
+        if (m.is_far_behind && m.reachable == reachability::yes)
             text += warning + " is catching up, so it cannot help to commit yet\n";
         if (m.repairs)
             text += warning + " is repairing its log, so it cannot vote: stop no other node\n";

@@ -127,7 +127,16 @@ inline std::string protection_text(cluster_view const& view) {
         return verdict.headline + ". " + verdict.detail;
     }
     if (!view.leads || std::ranges::none_of(view.members, &member_view::witness)) return "";
-    return "Protected: the servers hold all writes. " + full_strength_text(view.quorum);
+    auto const usual = full_strength_text(view.quorum);
+    if (witnesses_of(view.quorum).empty()) return "No witness has a vote. " + usual;
+    auto text = "Protected: the servers hold all writes. " + usual;
+    auto const working = working_now(view);
+    if (!working.unknown.empty() || working.committing == all_working(view.quorum).any())
+        return text;
+    return text + " At present, it survives " +
+           survived_text(view.quorum, write_margin(view.quorum, working), working.any(),
+                         "further failure") +
+           ".";
 }
 
 /// One sentence for each reason why voters do not count, each followed by a blank.
@@ -218,13 +227,15 @@ inline node_id followed_leader(node_status const& status, cluster_view const& vi
     return follows && view.leader != view.asked ? view.leader : node_id{};
 }
 
-/// What an empty server with an autopilot waits for.
+/// What an empty or restored server with an autopilot waits for.
 inline page_verdict admission_verdict(node_status const& status) {
     // After a few seconds, the node's latest message says whom it waits for.
-    auto detail = status.text.starts_with("is ")
-                      ? "It " + status.text + "."
-                      : "Its data directory is empty. The leader's autopilot admits it to an "
-                        "existing cluster, and a new cluster starts when all listed servers run.";
+    auto detail =
+        status.text.starts_with("is ")
+            ? "It " + status.text + "."
+            : "It has no cluster yet, but may hold restored data: see its latest message below. "
+              "The leader's autopilot admits it to an existing cluster, and a new cluster starts "
+              "when all listed servers run.";
     std::ranges::replace(detail, '`', '\'');
     return {severity::neutral, "This node is waiting for its cluster", detail};
 }

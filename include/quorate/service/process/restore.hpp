@@ -84,9 +84,9 @@ inline std::string refuse_restore(process_options const& o) {
 
 inline constexpr char const* after_listed_restore =
     "Start each further server with its usual command, and with an empty directory or the same "
-    "backup.\nThey form one cluster, with the UUID of the first restored server. Once all voters "
-    "run, the autopilot\nsets the old quorum system again, or that of the list if the members "
-    "differ.\n";
+    "backup.\nThey form one cluster, with the UUID of the restored voter that has the lowest ID. "
+    "Once all voters\nrun, the autopilot sets the old quorum system again, or that of the list if "
+    "the members differ.\n";
 
 /// Executes `--restore`, prints the result, and returns the exit code: 0, or 1 after an error.
 /// Blocks.

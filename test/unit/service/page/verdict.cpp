@@ -102,6 +102,7 @@ BOOST_AUTO_TEST_CASE(only_a_leader_claims_protection) {
     BOOST_TEST(headline(three) == "good: Survives any 1 further failure");
     BOOST_TEST(detail(three).ends_with("The cluster is protected: the servers hold all writes."));
     BOOST_TEST(service::protection_text(three).starts_with("Protected: "));
+    BOOST_TEST(service::protection_text(with_down(three, {3})).ends_with("no further failure."));
     BOOST_TEST(service::protection_text(as_follower(three)) == "");
     BOOST_TEST(service::protection_text(view(majority_text(3))) == "");
     auto const follower = service::verdict_of(sample_members::status(), as_follower(three));
