@@ -115,6 +115,7 @@ struct assembly {
         o.import_from = options.import_from;
         o.replace_data = options.replace_data;
         o.snapshots_on_demand = options.snapshots_on_demand;
+        o.disk_reserve_bytes = options.disk_reserve_bytes;
         o.proposals_max = options.proposals_max;
         o.proposal_bytes_max = options.proposal_bytes_max;
         o.entry_bytes_max = std::min(o.entry_bytes_max, o.proposal_bytes_max);
@@ -262,6 +263,13 @@ public:
         hosts_[n].damaged = hosts_[n].may_be_lost = hosts_[n].lost = false;
         oracle_.on_wipe(n);
     }
+    /// As `wipe`, and node n is a server of another cluster from now on, such as a restored one.
+    /// The oracles ignore its log, messages and machine. Call it through `node`, not `write`.
+    void wipe_for_other_cluster(std::size_t n) {
+        wipe(n);
+        hosts_[n].is_foreign = true;
+    }
+    bool is_foreign(std::size_t n) const { return hosts_[n].is_foreign; }
     /// A disk that is not mounted, and what the oracles know of it.
     struct unmounted_disk {
         testing::memory_disk files;
@@ -468,6 +476,7 @@ void basic_cluster<Subject>::start_with(std::size_t n, Begin begin) {
     auto& h = hosts_[n];
     assert(!h.process);
     h.process = &world_.spawn(static_cast<std::uint32_t>(n));
+    h.process->is_foreign = h.is_foreign;
     h.told_before = h.disk.told;
     sim::executor const cpu{world_, *h.process, executor::kind::cpu, h.cpu_latency};
     auto settings = parts().node_of(node_id{n}, h);  // gives the process its disk
@@ -511,7 +520,7 @@ void basic_cluster<Subject>::end_process(std::size_t n) {
     auto& h = hosts_[n];
     if (!h.process) return;
     auto const use = h.use(oracle_.at(n));
-    if (auto const much = use.excess(); h.started && !much.empty())
+    if (auto const much = use.excess(); h.started && !h.is_foreign && !much.empty())
         oracle_.fail_at(n, "O14: its disk holds unneeded data: " + much);
     if (h.runs_witness && use.has_state())
         oracle_.fail_at(n, "O30: is a witness, but has a snapshot with a state");
@@ -555,7 +564,7 @@ void basic_cluster<Subject>::check_end() {
     for (std::size_t n = 1; n <= size(); ++n) {
         if (hosts_[n].open_transfers != 0)
             oracle_.fail_at(n, "O12: a leadership transfer never completes");
-        if (!alive(n) || gave_up(n) || rotten(n)) continue;
+        if (!alive(n) || gave_up(n) || rotten(n) || is_foreign(n)) continue;
         auto const much = hosts_[n].excess_at_rest(oracle_.at(n), status(n), options_);
         if (is_idle && !much.empty())
             oracle_.fail_at(n, "O14: its disk holds unneeded data: " + much);

@@ -48,6 +48,8 @@ struct cluster_options {
     node_id import_from{};
     bool replace_data = false;
     bool snapshots_on_demand = false;
+    /// As in node_options. With 0, nodes do not measure their free space.
+    std::uint64_t disk_reserve_bytes = 0;
 };
 
 inline clock_errors clock_errors_of(cluster_options const& o) {

@@ -15,6 +15,7 @@
 #include <quorate/sim/executor.hpp>
 #include <quorate/sim/random.hpp>
 #include <quorate/sim/world.hpp>
+#include <quorate/space.hpp>
 #include <quorate/testing/memory_disk.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
@@ -106,6 +107,12 @@ public:
     disk_errors told;
     direct_writes direct;
     latency const* speed = nullptr;  ///< of direct writes; null: they take no time
+
+    /// What `faults.bytes_max` leaves of a disk of 1 GiB; nothing without that fault.
+    std::optional<disk_space> space() const {
+        if (faults.bytes_max == disk_faults::never) return std::nullopt;
+        return disk_space{bytes() < faults.bytes_max ? faults.bytes_max - bytes() : 0, 1U << 30U};
+    }
 
     /// The process died: its bytes stay in the cache, its locks are gone.
     void process_ended() { locks_.clear(); }

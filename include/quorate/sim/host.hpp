@@ -63,6 +63,7 @@ struct host {
     /// The disk was replaced by an empty one. This is another node, which must be admitted.
     bool wiped = false;
     bool runs_witness = false;  ///< its processes start in that role
+    bool is_foreign = false;    ///< see `process::is_foreign`
     /// What happens during the next direct write: the node is asked to stop, or it crashes.
     bool stops_in_write = false;
     std::optional<crash> crashes_in_write;

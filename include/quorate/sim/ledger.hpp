@@ -212,7 +212,7 @@ private:
     }
     void count(std::uint64_t number) {
         place_ = place_.after(number);
-        if (oracle_ && !owner_->dead) oracle_->on_apply(owner_->node, place_.count, number);
+        if (oracle_ && owner_->is_observed()) oracle_->on_apply(owner_->node, place_.count, number);
     }
     template <class Saved>
     static void save(place const& at, Saved const& machine, writer& out) {

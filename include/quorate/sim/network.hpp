@@ -241,7 +241,8 @@ public:
     bool send(std::size_t node, parcel&& p) {
         auto const to = p.message.to.id.value;
         if (to == 0 || to > nodes_max || !at(node, to).up) return false;
-        if (ports_[node].group == 0) oracle_.on_send(node, p.message);
+        if (ports_[node].group == 0 && !ports_[node].owner->is_foreign)
+            oracle_.on_send(node, p.message);
         // Hosts introduce their replicas in parcels that have a body, and belong to no group.
         bool const is_from_replica = ports_[node].group == 0 || p.group != 0;
         if (is_from_replica && is_witness(p.message.to.store) && carries_data(p))

@@ -6,8 +6,10 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/log_store.hpp>
+#include <quorate/sim/disk.hpp>
 #include <quorate/sim/oracles.hpp>
 #include <quorate/sim/world.hpp>
+#include <quorate/space.hpp>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -40,7 +42,7 @@ public:
     std::pair<recovered_log, failure> open(open_request const& request) {
         auto result = inner_.open(request);
         // What a dead process reads is seen by nobody.
-        if (!result.second && !owner_->dead) {
+        if (!result.second && owner_->is_observed()) {
             auto const& found = result.first;
             if (found.joined == in_repair) oracle_->on_loss(owner_->node, found, read_log(found));
             oracle_->on_open(owner_->node, result.first);
@@ -72,6 +74,7 @@ public:
         inner_.save_joined(i);
     }
     void append(entry_run run) {
+        if (owner_->is_foreign) return inner_.append(std::move(run));
         shadow::operation op{.what = shadow::operation::kind::append};
         op.entries.reserve(run.count);
         for_each_entry(run, [&](entry_view const& e) { op.entries.push_back(stamp_of(e)); });
@@ -87,7 +90,8 @@ public:
         inner_.compact_to(std::move(base));
     }
     void reset_to(log_base base) {
-        if (base.at.index == log_index{1} && !owner_->dead)
+        if (owner_->is_foreign) return inner_.reset_to(std::move(base));
+        if (base.at.index == log_index{1} && owner_->is_observed())
             oracle_->on_first_snapshot(
                 owner_->node,
                 {.term = base.at.term,
@@ -107,7 +111,7 @@ public:
 
     bool staged() { return inner_.staged(); }
     void begin_sync() {
-        if (!owner_->dead) oracle_->on_begin_sync(owner_->node);
+        if (owner_->is_observed()) oracle_->on_begin_sync(owner_->node);
         is_early_ = std::exchange(has_next_, false);
         inner_.begin_sync();
     }
@@ -142,7 +146,7 @@ public:
         auto const before = owner_->writes_submitted;
         if (!inner_.submit_next_sync(signal)) return false;
         if (owner_->writes_submitted == before) owner_->signal.raise(signal);
-        if (!owner_->dead) oracle_->on_submit_next_sync(owner_->node);
+        if (owner_->is_observed()) oracle_->on_submit_next_sync(owner_->node);
         ++owner_->syncs_overlapped;
         return has_next_ = true;
     }
@@ -171,6 +175,11 @@ public:
     {
         return inner_.maintain();
     }
+    std::optional<disk_space> free_space()
+        requires(!is_shared)
+    {
+        return owner_->disk ? owner_->disk->space() : std::nullopt;
+    }
 
     std::uint32_t load(log_index i, std::uint32_t entries_max, std::uint64_t bytes_max,
                        entry_runs& out) {
@@ -194,7 +203,7 @@ public:
 private:
     /// Whether the write of the current sync is in flight. That of the next one may be.
     bool is_writing() const {
-        return !is_shared && !owner_->dead && (has_next_ ? 1U : 0U) < owner_->writes_in_flight;
+        return !is_shared && owner_->is_observed() && (has_next_ ? 1U : 0U) < owner_->writes_in_flight;
     }
     void fail(std::string const& what) { oracle_->fail_at(owner_->node, what); }
     void fail_entry(log_index i, char const* what) {
@@ -202,7 +211,7 @@ private:
     }
     void note_synced() {
         if (is_writing()) fail("O21: a sync has succeeded while its direct write is in flight");
-        if (!owner_->dead) oracle_->on_synced(owner_->node);
+        if (owner_->is_observed()) oracle_->on_synced(owner_->node);
     }
     stamp stamp_of(entry_view const& e) {
         stamp s{e.header.term, e.header.crc, 0, 0, e.header.encoded_size()};
@@ -220,7 +229,7 @@ private:
         return number;
     }
     void stage(shadow::operation op) {
-        if (!owner_->dead) oracle_->on_stage(owner_->node, std::move(op));
+        if (owner_->is_observed()) oracle_->on_stage(owner_->node, std::move(op));
     }
     /// Those before the base were committed.
     std::vector<stamp> read_log(recovered_log const& found) {
@@ -240,7 +249,7 @@ private:
         for (auto i = next(found.base.index); i <= found.last && i.value <= log.size();) {
             runs.clear();
             if (inner_.read(i, 1024, 1U << 20U, runs) || runs.empty()) {
-                if (!owner_->dead) fail_entry(i, "cannot be read");
+                if (owner_->is_observed()) fail_entry(i, "cannot be read");
                 return;
             }
             for (auto const& run : runs) {

@@ -87,6 +87,10 @@ struct process {
     duration cost_per_look{};
     /// When each thread of its disk executor is free. Empty: each job has a thread of its own.
     std::vector<instant> disk_threads{};
+    bool is_foreign = false;  ///< its node is not of the cluster that the oracles judge
+
+    /// Whether the oracles are told what it does.
+    bool is_observed() const { return !dead && !is_foreign; }
 };
 
 /// Virtual time and the events in it, ordered by (time, number). All that happens in a simulation
