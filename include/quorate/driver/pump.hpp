@@ -87,8 +87,10 @@ public:
             lag_.on_leader_commit(raft_->commit());
         return lag_.update(applied, raft_->commit(), now());
     }
-    instant deadline() const {
-        auto const at = std::min(raft_->deadline(), disk_.deadline());
+    /// While a job uses the disk, no call of the store can begin, and its timer would spin.
+    instant deadline(bool is_disk_busy) const {
+        auto const at =
+            std::min(raft_->deadline(), is_disk_busy ? instant::max() : disk_.deadline());
         // At rest no heartbeat starts the batch in which a stuck machine would be noticed.
         if constexpr (rests) return std::min(at, lag_.deadline());
         else return at;

@@ -203,7 +203,8 @@ public:
 private:
     /// Whether the write of the current sync is in flight. That of the next one may be.
     bool is_writing() const {
-        return !is_shared && owner_->is_observed() && (has_next_ ? 1U : 0U) < owner_->writes_in_flight;
+        return !is_shared && owner_->is_observed() &&
+               (has_next_ ? 1U : 0U) < owner_->writes_in_flight;
     }
     void fail(std::string const& what) { oracle_->fail_at(owner_->node, what); }
     void fail_entry(log_index i, char const* what) {
