@@ -66,6 +66,7 @@ struct assembly {
         store_options o{
             .inner = {}, .oracle = &oracle, .owner = &p, .submits = options.direct_writes};
         o.inner.directory = "data";
+        if (options.keeps_records) o.directory = "data";
         o.inner.segment_bytes = options.segment_bytes;
         if constexpr (requires { o.inner.memory_bytes_max; })
             o.inner.memory_bytes_max = options.memory_bytes_max;

@@ -50,6 +50,7 @@ struct cluster_options {
     bool snapshots_on_demand = false;
     /// As in node_options. With 0, nodes do not measure their free space.
     std::uint64_t disk_reserve_bytes = 0;
+    bool keeps_records = false;  ///< of command types and of a restore, in files beside the log
 };
 
 inline clock_errors clock_errors_of(cluster_options const& o) {

@@ -27,7 +27,8 @@ public:
         typename Store::options inner;
         witness* oracle = nullptr;
         process* owner = nullptr;
-        bool submits = false;  ///< syncs may be submitted, if `Store` is a log_submitter
+        bool submits = false;     ///< syncs may be submitted, if `Store` is a log_submitter
+        std::string directory{};  ///< for the node's records of types and restores; empty: none
     };
     /// Whether it is the store of a host's replica. The host's log then does the writing.
     static constexpr bool is_shared = log_stores::log_sharer<Store>;
