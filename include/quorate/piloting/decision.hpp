@@ -160,12 +160,14 @@ inline std::optional<change> decide(situation const& s, autopilot_options const&
     auto readmission = readmit(s, o);
     auto const is_voter = [&](node_id id) { return s.member(id)->role == server_role::voter; };
     if (readmission && is_voter(readmission->relies_on.front())) return readmission;
-    auto moved = move_seats(s, o, seating_of(s));
+    // Only the founder of a restored cluster knows which voters must return, so it keeps its seat.
+    auto const* const owed = owed_voters(s, o);
+    auto moved = owed ? std::nullopt : move_seats(s, o, seating_of(s));
     if (moved && moved->action == autopilot_action::replace) return moved;
     if (readmission) return readmission;
     if (auto c = store_zones(s)) return c;
     if (auto c = admit(s, o)) return c;
-    if (auto const* const owed = owed_voters(s, o))
+    if (owed)
         if (auto c = return_voters(s, o, *owed, begin_change(s, autopilot_action::admit, "")))
             return c;
     return moved ? moved : remove_spare(s, o);

@@ -67,6 +67,8 @@ inline std::optional<change> return_voters(situation const& s, autopilot_options
                                            voter_set const& owed, change c) {
     for (node_id const id : owed.voters) {
         auto const* const m = s.member(id);
+        // A founder with a full disk can be replaced only after this change.
+        if (m && m->leads && m->is_failing()) continue;
         if (!m || m->health != server_health::working || m->since < o.stable_after ||
             m->retry_in != duration{})
             return std::nullopt;

@@ -62,6 +62,14 @@ BOOST_FIXTURE_TEST_CASE(the_same_members_get_all_that_the_backup_had, restored_c
     BOOST_TEST(c.member({3}).witness);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_full_founder_keeps_its_seat_until_the_voters_return, restored_cluster) {
+    s.servers[0] = with(voter(1), server_health::cannot_store, 1h);
+    s.servers[0].leads = true;
+    BOOST_TEST(chooses(needs_second()));
+    s.servers[1] = silent(spare(2), 1s);
+    BOOST_TEST(!decision().has_value());
+}
+
 BOOST_FIXTURE_TEST_CASE(another_role_gives_the_system_of_the_list, restored_cluster) {
     s.servers[2] = spare(3);
     BOOST_TEST(chooses(two_of_three()));
