@@ -251,6 +251,8 @@ public:
     }
     void on(mail::down& d) {
         if (is_asking()) search_->restored->on_down(d.id, pump_.now());
+        if (pilot_ && std::ranges::find(pilot_->down, d.id) == pilot_->down.end())
+            pilot_->down.push_back(d.id);
     }
     void on(mail::lost& l) {
         if (has_list() && l.dialled) search_->on_lost(l.id);
@@ -449,6 +451,7 @@ private:
         instant next_redial{};
         driver::admissions admissions{};
         declining_stores declining{};
+        std::vector<node_id> down{};  ///< for the next tick
     };
 
     [[gnu::cold]] void tick() {
@@ -461,6 +464,10 @@ private:
         t.applicants = pilot_->admissions.applicants_since(now - pilot_->stable_after);
         if (runs() && pilot_->next_redial <= now) redial_stale_connections(t.applicants);
         t.declining = pilot_->declining.all();
+        t.down.swap(pilot_->down);
+        for (auto const& m : says_.board().now().members)
+            if (std::ranges::find(t.down, m.who.id) != t.down.end() && !network_.store_of(m.who.id))
+                pilot_->down.push_back(m.who.id);
         if (has_list() && !search_->former_configuration().empty()) {
             t.former_configuration = search_->former_configuration();
             t.listed_system = search_->listed_system;

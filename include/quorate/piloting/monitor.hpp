@@ -47,6 +47,10 @@ public:
                     changing_for_,
                     seen.is_exposed,
                     seen.deciding};
+        bool const commits = std::exchange(commit_, seen.status.commit) != seen.status.commit;
+        stalled_for_ =
+            commits || seen.status.last_index <= commit_ ? duration{} : stalled_for_ + passed;
+        s.is_stalled = o.stable_after / 2 < stalled_for_;
         for (member_report const& m : seen.members) s.servers.push_back(judge(m, seen, o, passed));
         for (driver::applicant const& a : seen.tick.applicants) {
             auto const* const member = s.member(a.who.id);
@@ -123,7 +127,14 @@ private:
             passed = {};
         }
         follow_log(t, m, seen.status, o, passed);
-        auto const health = health_of(t, m, o);
+        auto health = health_of(t, m, o);
+        // A quick restart is over before the heartbeats are missed (rule: half-dead-is-dead).
+        if (health != server_health::new_disk &&
+            std::ranges::find(seen.tick.down, who.id) != seen.tick.down.end()) {
+            health = server_health::silent;
+            // It may have crashed only a moment ago.
+            if (t.timer.failed_for == duration{}) passed = duration{1};
+        }
         auto const other = health == server_health::new_disk ? *m.other_store : incarnation{};
         t.since = health == t.health && other == t.other_store ? t.since + passed : duration{};
         t.health = health;
@@ -143,9 +154,9 @@ private:
         if (membership::is_valid_zone(m.announced_zone)) s.announced_zone = m.announced_zone;
         s.lacks_autopilot = m.lacks_autopilot;
         s.failed_for = t.timer.failed_for;
-        s.can_vote = m.reachable == reachability::yes && !m.repairs &&
-                     (health != server_health::cannot_store || m.is_full);
-        s.has_newest = m.reachable == reachability::yes && seen.commit <= m.match;
+        bool const answers = m.reachable == reachability::yes && health != server_health::silent;
+        s.can_vote = answers && !m.repairs && (health != server_health::cannot_store || m.is_full);
+        s.has_newest = answers && seen.commit <= m.match;
         s.has_settled = o.stable_after <= t.timer.sound_for;
         for (auto const& vote : seen.lent_votes)
             if (vote.holder == who.id) s.lent_vote = vote;
@@ -190,6 +201,8 @@ private:
     log_id configuration_;
     duration quiet_for_{};
     duration changing_for_{};
+    log_index commit_;
+    duration stalled_for_{};
 };
 
 }  // namespace quorate::inline v1::piloting

@@ -96,6 +96,8 @@ struct autopilot_tick {
     /// encoded quorum system of the list.
     std::string former_configuration{};
     std::string listed_system{};
+    /// Members at whose address no process listens, or did not at some time since the last tick.
+    std::vector<node_id> down{};
 };
 using tick_operation = operation_ptr<error_code, autopilot_tick>;
 
