@@ -57,6 +57,10 @@ struct piloted_scene : piloted::piloted_cluster {
 
 // (rule: autopilot-never-worsens)
 // (rule: autopilot-keeps-roles)
+// (rule: autopilot-keeps-copies)
+// (rule: one-failure-margin)
+// (rule: servers-join-their-own-list)
+// (rule: restored-servers-ask-first)
 // (rule: one-command-one-cluster)
 BOOST_AUTO_TEST_CASE(random_runs_never_get_worse_and_end_in_the_best_state) {
     auto const only = test::from_environment("QUORATE_SEED", 0);
@@ -65,7 +69,7 @@ BOOST_AUTO_TEST_CASE(random_runs_never_get_worse_and_end_in_the_best_state) {
     auto const runs = only != 0 ? 1 : (seeds + 4) / 5;
     piloted::tally sum;
     for (auto seed = first; seed < first + runs; ++seed) {
-        auto const failure = piloted::piloted_run{seed}.run(sum);
+        auto const failure = piloted::piloted_run::run(seed, sum);
         BOOST_TEST(failure.empty(), "\n" << failure << "\nreplay with: QUORATE_SEED=" << seed
                                          << " simulation --run_test='sim_autopilot/random*'");
     }
@@ -86,6 +90,18 @@ BOOST_AUTO_TEST_CASE(random_runs_never_get_worse_and_end_in_the_best_state) {
                                        {"changes by the operator", 10},
                                        {"changes judged without a changed server", 5},
                                        {"pauses", 15},
+                                       {"crash loops", 25},
+                                       {"disk filled", 5},
+                                       {"address given to a second cluster", 25},
+                                       {"writes that must be in two zones", 1},
+                                       {"experiments on failures_survived", 10},
+                                       {"experiments on zones_survived", 15},
+                                       {"experiments on disk_losses_survived", 15},
+                                       {"experiments on zones_with_only_copy", 100},
+                                       {"restores on one server", 25},
+                                       {"restores on all servers", 25},
+                                       {"restores beside other data", 25},
+                                       {"second restores", 25},
                                        {"founder wiped", 15},
                                        {"faults before the first commit", 5},
                                        {"runs that end with a dead voter", 25}};
@@ -174,6 +190,41 @@ BOOST_AUTO_TEST_CASE(a_zone_with_four_of_five_seats_loses_two_at_once) {
     p.settle();
     BOOST_TEST(p.failure() == "");
     BOOST_TEST(p.counts["several seats moved at once"] == 1U);
+}
+
+// The voter misses too few heartbeats to count as silent.
+// (rule: half-dead-is-dead)
+BOOST_AUTO_TEST_CASE(a_voter_that_restarts_at_once_after_each_crash_is_replaced) {
+    piloted_scene s{3, 1};
+    s.start(4);
+    s.await([&] { return s.is_ready(4); });
+    for (int crashes = 0; crashes < 10; ++crashes) {
+        s.c.crash_now(3, quorate::sim::crash::process);
+        s.run_for(stable_after / 50);
+        s.start(3);
+        s.run_for(stable_after / 2);
+    }
+    BOOST_TEST(s.counts["voters replaced"] == 1U);
+}
+
+// The stalled followers answer heartbeats, and have every committed entry.
+BOOST_AUTO_TEST_CASE(a_cluster_that_cannot_commit_reports_no_margin) {
+    piloted_scene s{3, 0};
+    BOOST_REQUIRE(s.c.status(1).autopilot->failures_survived == 1U);
+    for (std::size_t const n : {2U, 3U}) s.stall_disk(n, dead_after);
+    s.run_for(piloted::detection);
+    BOOST_TEST(s.c.status(1).autopilot->failures_survived == 0U);
+    s.run_for(dead_after);
+    BOOST_TEST(s.c.status(s.leader()).autopilot->failures_survived == 1U);
+}
+
+// Reads for the wiped follower become due during the measurements. `run_for` detects a busy loop.
+BOOST_AUTO_TEST_CASE(a_leader_sleeps_while_its_slow_disk_is_measured) {
+    piloted_scene s{3, 0};
+    for (int i = 0; i < 30; ++i) s.c.outcome(s.c.write(1, 100'000), seconds{1});
+    s.c.set_disk_latency(1, {stable_after / 5, stable_after / 5});
+    s.wipe(3);
+    s.run_for(seconds{5});
 }
 
 // (rule: spares-join-after-the-commit)

@@ -7,6 +7,7 @@
 #include <bit>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorum_system.hpp>
@@ -81,6 +82,71 @@ inline survival survival_of(sim::decision_rule const& rule, stores const& workin
     return s;
 }
 
+/// The zone of a member. One without a zone fails alone.
+inline std::string site_of(electorate const& e, member_id m) {
+    auto const zone = e.placement_of(m.id).zone;
+    return zone.empty() ? std::to_string(m.id.value) : zone;
+}
+
+/// The fewest zones whose servers commit.
+struct zone_spread {
+    int without_witnesses = 64;
+    int with_witnesses = 64;
+
+    /// Compares up to `most` zones.
+    bool covers(zone_spread const& other, int most = 2) const {
+        return std::min(other.without_witnesses, most) <= without_witnesses &&
+               std::min(other.with_witnesses, most) <= with_witnesses;
+    }
+};
+inline zone_spread spread_of(sim::decision_rule const& rule, electorate const& zones) {
+    auto const witnesses = slot_set::first(rule.members.size()) - rule.those(sim::is_server);
+    std::map<std::string, slot_set> sites;
+    for (std::size_t slot = 0; slot < rule.members.size(); ++slot)
+        if (!witnesses.contains(slot)) sites[site_of(zones, rule.members[slot])].insert(slot);
+    zone_spread s;
+    for (std::uint64_t bits = 1; bits >> sites.size() == 0; ++bits) {
+        slot_set there;
+        for (std::size_t i = 0; auto const& site : sites)
+            if (slot_set{bits}.contains(i++)) there = there | site.second;
+        auto const count = std::popcount(bits);
+        if (rule.commit_table[there]) s.without_witnesses = std::min(s.without_witnesses, count);
+        if (rule.commit_table[there | witnesses])
+            s.with_witnesses = std::min(s.with_witnesses, count);
+    }
+    return s;
+}
+inline bool is_majority(sim::decision_rule const& rule) {
+    auto const voters = rule.those([&](member_id m) { return contains(rule.voters, m); });
+    for (auto bits = voters.bits(); bits != 0; bits = (bits - 1) & voters.bits())
+        if (rule.commit_table[slot_set{bits}] != (voters.size() < 2 * std::popcount(bits)))
+            return false;
+    return true;
+}
+
+/// Whether `now` survives all that `chosen` did without a fault. True if a voter of `chosen` has
+/// not returned to its zone. A server without a zone may be in any, so no vote returns to it.
+inline bool is_as_strong(electorate const& now, electorate const& chosen, stores const& working) {
+    auto const old = rule_of(chosen);
+    bool knows_zones = true;
+    for (member_id const m : old.voters) {
+        auto const* const back = now.find(m.id);
+        if (!back || !contains(working, back->who) || site_of(now, m) != site_of(chosen, m))
+            return true;
+        if (sim::is_server(m) && chosen.placement_of(m.id).zone.empty()) knows_zones = false;
+    }
+    auto const rule = rule_of(now);
+    auto const before = survival_of(old, old.members, chosen);
+    auto const after = survival_of(rule, working, now);
+    if (!knows_zones) return before.failures <= after.failures;
+    auto const spread = spread_of(rule, now);
+    auto const old_spread = spread_of(old, chosen);
+    // One zone may stand in for another. If writes reach more zones now, no change may undo that.
+    return before.failures <= after.failures && spread.covers(old_spread) &&
+           (before.zones.size() <= after.zones.size() ||
+            old_spread.without_witnesses < spread.without_witnesses);
+}
+
 /// The true state of the servers, as far as a leader can have noticed it. All others have failed.
 struct health {
     stores working;
@@ -90,18 +156,23 @@ struct health {
 
 /// Whether `step` survives all that `before` does, for some state of the changed servers in
 /// which the cluster has a quorum. A cluster that truly has no quorum has nothing to lose.
-inline bool is_no_worse(electorate const& before, configuration const& step, health const& h) {
+/// Votes that return may cost a zone, if they gain another, or if writes then reach more zones.
+inline bool is_no_worse(electorate const& before, configuration const& step, health const& h,
+                        bool returns_votes) {
     auto const old_rule = rule_of(before);
     auto const next = sim::known_of(step);
+    bool const spreads_writes =
+        !spread_of(old_rule, before).covers(spread_of(next.goal.value_or(next.now), before), 64);
     for (std::uint64_t bits = 0; bits >> h.changed.size() == 0; ++bits) {
         auto working = h.working;
         for (std::size_t i = 0; i < h.changed.size(); ++i)
             if (slot_set{bits}.contains(i)) working.push_back(h.changed[i]);
-        auto const old = survival_of(old_rule, working, before);
+        auto old = survival_of(old_rule, working, before);
         if (old.failures < 0) continue;
-        if (survival_of(next.now, working, before).covers(old) &&
-            (!next.goal || survival_of(*next.goal, working, before).covers(old)))
-            return true;
+        auto const goal = survival_of(next.goal.value_or(next.now), working, before);
+        if (returns_votes && (spreads_writes || old.zones.size() <= goal.zones.size()))
+            old.zones = {};
+        if (survival_of(next.now, working, before).covers(old) && goal.covers(old)) return true;
     }
     return survival_of(old_rule, h.present, before).failures < 0;
 }
@@ -133,8 +204,9 @@ inline bool decides_alike(quorum const& before, quorum const& after,
 }
 
 /// Which rule an autopilot breaks if it changes `before` to `after`; empty if it breaks none.
+/// The servers `stand_ins` have the seats of witnesses.
 inline std::string broken_rule(electorate const& before, electorate const& after,
-                               std::size_t listed) {
+                               std::size_t listed, std::vector<node_id> const& stand_ins) {
     if (before.autopilot_paused || after.autopilot_paused) return "ignores the pause";
     auto const out = voters_only_in(before, after);
     auto in = voters_only_in(after, before);
@@ -157,7 +229,8 @@ inline std::string broken_rule(electorate const& before, electorate const& after
         !unlisted_are_quorum(rule_of(before), listed))
         return "makes the unlisted servers a quorum";
     auto const keeps_data = [&](node_id from, node_id to) {
-        return sim::is_server(after.find(to)->who) || !sim::is_server(after.find(from)->who);
+        return sim::is_server(after.find(to)->who) || !sim::is_server(after.find(from)->who) ||
+               contains(stand_ins, from);
     };
     for (bool more = true; more; more = std::ranges::next_permutation(in).found)
         if (std::ranges::equal(out, in, keeps_data) &&
@@ -180,6 +253,10 @@ public:
 
     /// Describes one that the rules allow, and that is better; empty if there is none.
     std::string find() { return try_from(0, 0) ? moves() : ""; }
+    bool can_replace_dead_voter() {
+        must_replace_ = true;
+        return try_from(0, 0);
+    }
 
 private:
     bool is_seat(std::size_t slot) const { return contains(rule_.voters, members_[slot]); }
@@ -204,9 +281,26 @@ private:
         return false;
     }
     bool is_better(int dead_replaced) const {
+        if (must_replace_ && dead_replaced == 0) return false;
         if (!may_be_unlisted_ && unlisted_are_quorum(rule_, listed_)) return false;
         auto const s = survival_of(rule_, working_, electorate_);
-        return s.covers(survival_) && (!survival_.covers(s) || dead_replaced != 0);
+        return s.covers(survival_) && (!survival_.covers(s) || dead_replaced != 0) &&
+               keeps_copies();
+    }
+    /// Only the dead voters of a majority must be replaced at the cost of a zone with a copy.
+    bool keeps_copies() const {
+        bool moves_working = false;
+        bool hides_zone = false;
+        auto const has_zone = [&](member_id m) {
+            return !electorate_.placement_of(m.id).zone.empty();
+        };
+        for (std::size_t seat = 0; seat < members_.size(); ++seat) {
+            if (!is_seat(seat) || rule_.members[seat] == members_[seat]) continue;
+            moves_working = moves_working || works(members_[seat]);
+            hides_zone = hides_zone || (has_zone(members_[seat]) && !has_zone(rule_.members[seat]));
+        }
+        return (is_majority_ && !moves_working) ||
+               (!hides_zone && spread_of(rule_, electorate_).covers(spread_, 64));
     }
     std::string moves() const {
         std::string text;
@@ -224,6 +318,9 @@ private:
     stores members_;           ///< as they are seated now
     survival survival_;
     bool may_be_unlisted_;
+    bool is_majority_ = quorate::kind_of(electorate_.quorum) == quorate::majority::name;
+    zone_spread spread_ = spread_of(rule_, electorate_);
+    bool must_replace_ = false;
 };
 
 }  // namespace quorate_test::piloted

@@ -4,66 +4,27 @@
 #define QUORATE_TEST_SIM_PILOTED_CLUSTER_HPP
 
 #include <algorithm>
-#include <array>
-#include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
-#include <memory>
-#include <quorate/autopilot.hpp>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/membership/configuration_text.hpp>
-#include <quorate/service/admin/readiness.hpp>
-#include <quorate/sim/cluster.hpp>
 #include <set>
 #include <string>
 #include <utility>
-#include <vector>
 #include "autopilot_laws.hpp"
-#include "drawn_kinds.hpp"
+#include "piloted_servers.hpp"
 
 namespace quorate_test::piloted {
 
-using quorate::duration;
-using quorate::instant;
-using quorate::codecs::concat;
-using std::chrono::milliseconds;
-using std::chrono::seconds;
-
-inline constexpr milliseconds election_timeout{150};
-inline constexpr milliseconds stable_after{500};
-inline constexpr milliseconds dead_after{1500};
-/// A leader knows the state of a server that has not changed for so long.
-inline constexpr milliseconds detection = stable_after + 2 * election_timeout;
-
-/// The servers of a run. The voters come first, then the other listed servers, then the unlisted.
-struct layout {
-    quorum system;
-    std::size_t listed = 0;
-    std::size_t nodes = 0;
-    slot_set witnesses{};  ///< node n has slot n - 1
-    slot_set learners{};   ///< listed servers that neither vote nor are spares
-    std::array<std::string, sim::nodes_max + 1> zones{};  ///< by node
-    duration remove_after{};
-    std::uint64_t snapshot_log_bytes = 64U << 20U;
-};
-
-/// How often each kind of thing has happened.
-using tally = std::map<std::string, std::uint64_t>;
-
 /// A simulated cluster in which every server has an autopilot and the same list. It checks O32,
-/// O34 and O35 as it runs, and O33 in `settle`.
-class piloted_cluster {
+/// O34 and O35 as it runs, and O33 in `recover` and `settle`.
+class piloted_cluster : public piloted_servers {
 public:
-    using cluster = sim::basic_cluster<any_subject<quorate::sequential_terms>>;
+    /// Is called between two events: before each write, and right after each acknowledgement.
+    std::function<void()> on_moment = [] {};
 
-    layout servers;
-    cluster c;
-    slot_set gone;  ///< these never start again; node n has slot n - 1
-    tally counts;
-
-    piloted_cluster(std::uint64_t seed, layout const& l)
-        : servers{l}, c{seed, options_of(l), l.system} {
+    piloted_cluster(std::uint64_t seed, layout const& l) : piloted_servers{seed, l} {
         c.oracle().listen(
             [](void* self, sim::witness::event const& e) {
                 static_cast<piloted_cluster*>(self)->on_event(e);
@@ -74,63 +35,18 @@ public:
     piloted_cluster(piloted_cluster const&) = delete;
     piloted_cluster& operator=(piloted_cluster const&) = delete;
 
-    instant now() { return c.world().now(); }
-    /// Adds a line to the story of the run.
-    void note(std::string const& line) {
-        story_ += concat({now().time_since_epoch() / milliseconds{1}, " ms: ", line, "\n"});
-    }
-    /// The story and the violation; empty if there is no violation.
-    std::string failure() { return c.failed() ? story_ + c.oracle().violation() : ""; }
-
-    /// Does nothing if the node runs, or is gone.
-    void start(std::size_t n) {
-        if (c.alive(n) || gone.contains(n - 1)) return;
-        note(concat({"start ", n}));
-        std::vector<quorate::first_member> list;
-        for (std::size_t i = 1; i <= servers.listed; ++i)
-            list.push_back({node_id{i}, sim::network::address_of(i), 0,
-                            servers.witnesses.contains(i - 1),
-                            c.options().members < i && !servers.learners.contains(i - 1)});
-        c.start_with(n, [&](cluster::node_type& node, auto const& on_start) {
-            auto pilot = std::make_unique<quorate::autopilot<cluster::node_type>>(
-                node, quorate::autopilot_options{.stable_after = stable_after,
-                                                 .dead_after = dead_after,
-                                                 .remove_after = servers.remove_after,
-                                                 .zone = servers.zones[n]});
-            pilot->async_start(std::move(list), servers.system, on_start);
-            return pilot;
-        });
-    }
-    void start_all() {
-        for (std::size_t n = 1; n <= c.size(); ++n) start(n);
-    }
-    void stall_disk(std::size_t n, duration d) {
-        auto slow = c.options().disk;
-        slow.hangs_until = stalled_until_[n] = std::max(stalled_until_[n], now() + d);
-        c.set_disk_latency(n, slow);
-    }
-    void cut(std::size_t a, std::size_t b) {
-        c.net().cut(a, b);
-        c.net().cut(b, a);
-    }
-    void heal(std::size_t a, std::size_t b) {
-        c.net().heal(a, b);
-        c.net().heal(b, a);
-    }
-    /// Holds back what `a` sends to `b`.
-    void stall_link(std::size_t a, std::size_t b, duration d) {
-        c.net().stall(a, b, now() + d);
-        views_[a][b].stalled_until = views_[b][a].stalled_until =
-            std::max(views_[a][b].stalled_until, now() + d);
-    }
-
     /// Runs under a light load until `done()`, which is asked after each event.
     template <class Done>
     bool run_until(duration limit, Done done) {
         for (auto const end = now() + limit; !c.failed() && now() < end;) {
             observe();
             auto const next = std::min(end, now() + milliseconds{20});
-            if (c.run_while(next - now(), done)) return true;
+            auto const is_done = [&, most = c.world().events() + 50'000] {
+                if (c.world().events() == most) fail("O12: a node is in a busy loop");
+                if (acknowledged_ != c.clients().known()) on_acknowledgement();
+                return done();
+            };
+            if (c.run_while(next - now(), is_done)) return true;
             c.run_until(next);
         }
         return false;
@@ -140,13 +56,28 @@ public:
     }
 
     bool has_cluster() { return quorate::log_index{2} <= c.oracle().committed(); }
-    bool is_ready(std::size_t n) { return quorate::service::why_not_ready(c.status(n)).empty(); }
     /// How many configuration entries leaders have appended.
     std::size_t entries() const { return entries_.size(); }
     /// The newest configuration in the log of node n, which must have one.
     configuration const& configuration_at(std::size_t n) { return entries_.at(newest(n)).value; }
     /// Whether a committed configuration has had the present store of node n as a member.
     bool was_admitted(std::size_t n) { return admitted_.contains(c.oracle().identity(n)); }
+
+    /// When a leader last appended a configuration.
+    instant reconfigured_at() const { return reconfigured_at_; }
+    /// The data servers, gone or not, whose disks have every acknowledged write.
+    slot_set holders() {
+        slot_set found;
+        for (auto const n : nodes_in(own() - servers.witnesses))
+            if (c.oracle().at(n).durable().has(last_acknowledged())) found.insert(n - 1);
+        return found;
+    }
+    stores running() {
+        stores all;
+        for (auto const n : nodes_in(own()))
+            if (c.alive(n)) all.push_back(c.oracle().identity(n));
+        return all;
+    }
 
     /// Whether the cluster can go on if node n loses its disk for good.
     bool can_lose(std::size_t n) {
@@ -173,15 +104,15 @@ public:
     /// one, unless that returns false. Spares that get a vote need not be unmarked.
     template <class Edit>
     void operate(Edit edit) {
-        auto const leader = c.leader();
+        auto const leader = this->leader();
         if (leader == 0 || is_operator_busy() || configuration_at(leader).target) return;
         auto e = configuration_at(leader).current;
         if (!edit(e)) return;
         quorate::wanted_membership<quorum> w{{}, e.quorum, newest(leader)};
         w.autopilot_paused = e.autopilot_paused;
         for (auto const& m : e.members)
-            w.members.push_back({m.who.id, m.address, m.who.store, 0, !sim::is_server(m.who),
-                                 std::nullopt, is_spare(e, m.who)});
+            w.members.push_back({m.who.id, m.address, m.who.store, m.priority,
+                                 !sim::is_server(m.who), std::nullopt, is_spare(e, m.who)});
         requests_.emplace(newest(leader), std::move(e));
         operator_at_ = &c.run_of(leader);
         c.node(leader).async_change_membership(
@@ -195,9 +126,10 @@ public:
     }
 
     /// Ends all faults, and starts the servers that are not gone. The cluster must reach its best
-    /// state and keep it (O33). Afterwards no node is alive.
-    void settle() {
+    /// state (O33).
+    void recover() {
         note("the faults end");
+        for (auto const n : nodes_in(own())) free_disk(n);
         c.calm();
         start_all();
         auto const paused_for = c.paused_until() - now();
@@ -209,6 +141,10 @@ public:
             set_paused(false);
             run_for(milliseconds{200});
         }
+    }
+    /// The cluster must recover, and then keep its state. Afterwards no node is alive.
+    void settle() {
+        recover();
         auto const before = entries();
         run_for(2 * dead_after);
         is_loaded_ = false;
@@ -217,10 +153,11 @@ public:
         if (entries() != before) return fail_at_rest("the membership changes in the best state");
         if (auto const wrong = shortcoming() + wrong_status(); !wrong.empty())
             return fail_at_rest(wrong);
-        if (c.outcome(c.write(c.leader()), seconds{2}) != sim::ending::applied)
+        if (c.outcome(c.write(leader()), seconds{2}) != sim::ending::applied)
             return fail_at_rest("a write fails");
         c.run_for(10 * election_timeout);
         counts["writes"] += c.oracle().committed_commands().size();
+        if (!weakening_.empty()) return c.oracle().fail(weakening_);
         c.check_end();
     }
 
@@ -232,23 +169,11 @@ private:
         health at_start{};  ///< of the change
         bool is_automatic = false;
         bool is_committed = false;
-    };
-    /// How one server looks from another.
-    struct view {
-        member_id store{};
-        bool works = false;
-        instant since{};
-        instant stalled_until{};
+        electorate chosen = before;  ///< the last membership or zones that the operator chose
+        zone_spread promised{};      ///< what no automatic change may have given up
+        id_range stand_ins{};        ///< the servers that may have the seat of a witness
     };
 
-    static sim::cluster_options options_of(layout const& l) {
-        sim::cluster_options o{.nodes = l.nodes, .members = l.system.members().size()};
-        o.core.election_timeout = election_timeout;
-        o.core.heartbeat_interval = election_timeout / 3;
-        o.snapshot_log_bytes = l.snapshot_log_bytes;
-        o.witnesses = l.witnesses;
-        return o;
-    }
     static bool is_spare(electorate const& e, member_id m) {
         return e.placement_of(m.id).spare && !e.is_voter(m);
     }
@@ -257,7 +182,7 @@ private:
         for (auto const& m : e.members)
             text += concat({" ", m.who.id.value, e.placement_of(m.who.id).zone, "#", m.number.value,
                             sim::is_server(m.who) ? "" : "/witness",
-                            is_spare(e, m.who) ? "/spare" : ""});
+                            is_spare(e, m.who) ? "/spare" : "", std::string(m.priority, '+')});
         return text + (e.autopilot_paused ? ", paused" : "");
     }
     bool is_operator_busy() const { return operator_at_ && !operator_at_->dead; }
@@ -268,31 +193,88 @@ private:
         return {s.log[index - 1].term, {index}};
     }
 
-    /// Records the true state of the servers.
-    void update_views() {
-        for (std::size_t n = 1; n <= c.size(); ++n) {
-            auto const store = c.oracle().identity(n);
-            bool const runs = c.alive(n) && c.started(n) && c.run_of(n).paused_until <= now() &&
-                              stalled_until_[n] <= now();
-            for (std::size_t from = 1; from <= c.size(); ++from) {
-                auto& v = views_[from][n];
-                bool const works = runs && !c.net().is_cut(from, n) && !c.net().is_cut(n, from) &&
-                                   v.stalled_until <= now();
-                if (v.works != works || v.store != store)
-                    v = {store, works, now(), v.stalled_until};
-            }
-        }
-    }
-    /// Checks O35 and that no node stops by itself, and writes now and then.
+    /// Checks O34, O35 and that no node stops by itself, and writes now and then.
     void observe() {
         update_views();
-        for (std::size_t n = 1; n <= c.size(); ++n)
-            if (c.alive(n) && !c.gave_up(n) && !was_admitted(n) && is_ready(n))
+        for (auto const n : nodes_in(neighbors))
+            if (c.alive(n) && !c.gave_up(n) && c.status(n).cluster == founded_)
+                c.oracle().fail_at(n, "O34: joins the cluster of another list");
+        for (auto const n : nodes_in(own()))
+            if (c.alive(n) && !c.gave_up(n) && !c.is_foreign(n) && !was_admitted(n) && is_ready(n))
                 c.oracle().fail_at(n,
                                    "O35: is ready, but no committed configuration has its store");
-        if (!is_loaded_ || now() < next_write_) return;
+        if (now() < next_write_) return;
         next_write_ = now() + milliseconds{100};
-        if (auto const leader = c.leader(); leader != 0) c.write(leader, 100);
+        on_moment();
+        if (auto const n = leader(); n != 0 && is_loaded_) c.write(n, 100);
+    }
+    quorate::log_id last_acknowledged() {
+        auto const count = c.clients().known();
+        return count == 0 ? quorate::log_id{} : c.oracle().place_of(count - 1).at;
+    }
+    void on_acknowledgement() {
+        acknowledged_ = c.clients().known();
+        update_views();
+        if (auto const n = leader(); n != 0) check_copies(n, last_acknowledged());
+        on_moment();
+    }
+    /// Looks at the disks of all members. One that was lost a moment ago still counts.
+    void check_copies(std::size_t leader, quorate::log_id write) {
+        auto const& e = entries_.at(newest(leader));
+        auto const& log = c.oracle().at(leader).staged();
+        if (e.value.target || write.index < newest(leader).index || !log.has(write)) return;
+        std::set<std::string> zones;
+        bool is_promised = 1 < e.promised.without_witnesses;
+        for (auto const& m : e.value.current.members) {
+            if (!c.oracle().at(m.who.id.value).durable().has(write) &&
+                !c.oracle().lost.held(m.who, write.index.value, log.log[write.index.value - 1]))
+                continue;
+            if (sim::is_server(m.who)) zones.insert(site_of(e.value.current, m.who));
+            else is_promised = 1 < e.promised.with_witnesses;
+        }
+        if (!is_promised) return;
+        ++counts["writes that must be in two zones"];
+        if (zones.size() == 1)
+            fail(concat({"O32: after an automatic change, the acknowledged entry ",
+                         write.index.value, " is only in zone ", *zones.begin()}));
+    }
+    /// Sets what the entry `e`, which follows `last`, still owes to the operator.
+    void inherit(entry& e, entry const& last) {
+        if (e.value.target) {
+            e.chosen = last.chosen;
+            e.promised = last.promised;
+            e.stand_ins = last.stand_ins;
+            return;
+        }
+        auto const& next = e.value.current;
+        auto const& old = e.before;
+        auto const out = voters_only_in(old, next);
+        bool const moves_witness_seat = std::ranges::any_of(out, [&](node_id id) {
+            return servers.witnesses.contains(id.value - 1) || contains(last.stand_ins, id);
+        });
+        if (e.is_automatic && moves_witness_seat) e.stand_ins = voters_only_in(next, old);
+        for (node_id const id : last.stand_ins)
+            if (!contains(out, id)) e.stand_ins.push_back(id);
+        bool const keeps_zones = std::ranges::all_of(next.members, [&](auto const& m) {
+            return !old.find(m.who.id) || site_of(old, m.who) == site_of(next, m.who);
+        });
+        bool const is_pause = old.autopilot_paused != next.autopilot_paused;
+        if (!keeps_zones || !(e.is_automatic || is_pause)) return;
+        e.chosen = last.chosen;
+        auto owed = last.promised;
+        // What a server added in the seat of a witness was never chosen.
+        if (!last.stand_ins.empty()) owed.with_witnesses = 1;
+        if (e.promised.covers(owed)) return;
+        auto const has_failed = [&](node_id id) {
+            return !contains(e.at_start.working, old.find(id)->who);
+        };
+        if (is_majority(rule_of(old)) && std::ranges::any_of(out, has_failed)) {
+            ++counts["dead voters replaced within one zone"];
+            return;
+        }
+        e.promised = owed;
+        // The run goes on, so that the disks may show the harm.
+        if (weakening_.empty()) weakening_ = "O32: one zone can commit in " + text_of(next);
     }
     health health_at(std::size_t leader, electorate const& before, electorate const& after) {
         update_views();
@@ -302,13 +284,13 @@ private:
                 if (e->is_voter(m.who)) voters.insert(m.who);
         health h;
         for (member_id const m : voters) {
-            auto const& v = views_[leader][m.id.value];
+            auto const& v = seen_from(leader, m.id.value);
             bool const works = v.works && v.store == m;
             // A readmitted store is like a server that returns. In an exposed cluster it may get
             // the only copy of a write, which is no reason to keep it out.
             bool const returns = before.find(m.id) && !before.find(m);
             if (works) h.present.push_back(m);
-            if (returns || now() < v.since + detection) h.changed.push_back(m);
+            if (returns || has_just_changed(leader, m.id.value)) h.changed.push_back(m);
             else if (works) h.working.push_back(m);
         }
         return h;
@@ -319,14 +301,14 @@ private:
         if (c.failed() || (e.what != kind::staged && e.what != kind::committed)) return;
         auto const& s = c.oracle().at(e.node).staged();
         if (founded_ && s.cluster && s.cluster != founded_)
-            return c.oracle().fail_at(e.node, "O34: makes a second cluster");
+            return c.oracle().fail_at(e.node, "O34: makes or joins a second cluster");
         if (s.configurations.empty()) return forget_lost_bootstrap();
         founded_ = s.cluster;
         if (e.what == kind::committed) return on_commit(e.node, e.upto);
         if (!entries_.contains(newest(e.node))) on_new_entry(e.node);
     }
     void forget_lost_bootstrap() {
-        for (std::size_t n = 1; n <= c.size(); ++n)
+        for (std::size_t n = 1; n <= servers.nodes; ++n)
             if (!c.oracle().at(n).staged().configurations.empty()) return;
         if (!c.oracle().committed()) entries_.clear();
     }
@@ -371,12 +353,26 @@ private:
                                     : "",
                      text_of(after)}));
         if (e.is_automatic) {
-            auto wrong = broken_rule(e.before, after, servers.listed);
-            if (wrong.empty() && !is_no_worse(e.before, value, e.at_start))
+            auto wrong = broken_rule(e.before, after, servers.listed,
+                                     entries_.at(newest(leader, 1)).stand_ins);
+            if (wrong.empty() &&
+                !is_no_worse(e.before, value, e.at_start, returns_votes(e.before, after)))
                 wrong = "lowers the failures that the cluster survives";
             if (!wrong.empty()) c.oracle().fail_at(leader, "O32: its autopilot " + wrong);
         }
+        e.chosen = value.current;
+        e.promised = spread_of(rule_of(value.current), value.current);
+        if (1 < c.oracle().at(leader).staged().configurations.size())
+            inherit(e, entries_.at(newest(leader, 1)));
+        reconfigured_at_ = now();
         entries_.emplace(newest(leader), std::move(e));
+    }
+    /// Whether all new voters are of zones in which a failed voter was replaced.
+    bool returns_votes(electorate const& before, electorate const& after) const {
+        auto const in = voters_only_in(after, before);
+        return !in.empty() && std::ranges::all_of(in, [&](node_id id) {
+            return lenders_.contains(after.placement_of(id).zone);
+        });
     }
     bool is_requested(quorate::log_id based_on, electorate const& after) const {
         auto const [first, end] = requests_.equal_range(based_on);
@@ -389,6 +385,8 @@ private:
         if (1 < out.size()) ++counts["several seats moved at once"];
         for (auto const& m : before.members) {
             auto const* const kept = after.find(m.who.id);
+            if (contains(out, m.who.id) && !contains(h.working, m.who))
+                lenders_.insert(before.placement_of(m.who.id).zone);
             if (!kept) ++counts["spares removed"];
             else if (kept->who != m.who)
                 ++counts[!sim::is_server(m.who)   ? "witnesses readmitted"
@@ -404,15 +402,9 @@ private:
         if (before.members.size() < after.members.size()) ++counts["spares admitted"];
     }
 
-    stores running() {
-        stores all;
-        for (std::size_t n = 1; n <= c.size(); ++n)
-            if (c.alive(n)) all.push_back(c.oracle().identity(n));
-        return all;
-    }
     /// What separates a cluster without faults from its best state; empty if nothing does.
     std::string shortcoming() {
-        auto const leader = c.leader();
+        auto const leader = this->leader();
         if (leader == 0) return "there is no leader";
         auto const& last = entries_.at(newest(leader));
         auto const& e = last.value.current;
@@ -433,14 +425,18 @@ private:
         for (auto const& m : e.members)
             if (servers.remove_after != duration{} && is_spare(e, m.who) && !is_intact(m.who))
                 return concat({"the silent spare ", m.who.id.value, " is not removed"});
+        for (auto const n : nodes_in(neighbors))
+            if (!is_ready(n)) return concat({"node ", n, " of the second cluster is not ready"});
+        if (!is_as_strong(e, last.chosen, working))
+            return "the cluster survives less than " + text_of(last.chosen);
         auto const better = better_seating{e, working, servers.listed}.find();
         return better.empty() ? "" : "better seats would be:" + better;
     }
     /// Compares what the leader's autopilot reports with the truth.
     std::string wrong_status() {
-        if (c.leader() == 0) return "";
-        auto const status = *c.status(c.leader()).autopilot;
-        auto const& e = configuration_at(c.leader()).current;
+        if (leader() == 0) return "";
+        auto const status = *c.status(leader()).autopilot;
+        auto const& e = configuration_at(leader()).current;
         auto const rule = rule_of(e);
         bool const has_dead_voter =
             !std::ranges::all_of(rule.voters, [this](member_id m) { return is_intact(m); });
@@ -451,28 +447,19 @@ private:
         return std::cmp_equal(status.failures_survived, failures) ? ""
                                                                   : "failures_survived is wrong";
     }
-    void fail_at_rest(std::string const& what) {
-        for (std::size_t n = 1; n <= c.size(); ++n) {
-            auto const s = c.status(n);
-            if (!c.alive(n) || !s.autopilot) continue;
-            note(concat({"node ", n, ": ", sim::describe(s), "; ", s.autopilot->text}));
-            for (auto const& each : s.autopilot->servers)
-                note(concat({"  sees ", each.id.value, ": ", to_string(each.role), ", ",
-                             to_string(each.health), " ", each.note}));
-        }
-        c.oracle().fail("O33: " + what);
-    }
+    void fail_at_rest(std::string const& what) { fail("O33: " + what); }
 
     std::map<quorate::log_id, entry> entries_;
     std::multimap<quorate::log_id, electorate> requests_;  ///< of the operator, by their base
     sim::process const* operator_at_ = nullptr;            ///< where its request is open
     std::set<member_id> admitted_;
-    quorate::cluster_id founded_;  ///< the first cluster that has written a configuration
-    std::array<std::array<view, sim::nodes_max + 1>, sim::nodes_max + 1> views_{};
-    std::array<instant, sim::nodes_max + 1> stalled_until_{};  ///< of each disk
+    std::set<std::string> lenders_;  ///< see `returns_votes`
+    quorate::cluster_id founded_;    ///< the first cluster that has written a configuration
+    std::uint64_t acknowledged_ = 0;
+    std::string weakening_;  ///< an automatic change that lets one zone commit
     bool is_loaded_ = true;
     instant next_write_{};
-    std::string story_;
+    instant reconfigured_at_{};
 };
 
 }  // namespace quorate_test::piloted

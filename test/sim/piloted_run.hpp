@@ -7,6 +7,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <exception>
 #include <functional>
 #include <map>
 #include <memory>
@@ -16,7 +17,9 @@
 #include <utility>
 #include <vector>
 #include "drawn_kinds.hpp"
+#include "piloted_claims.hpp"
 #include "piloted_cluster.hpp"
+#include "piloted_restore.hpp"
 
 namespace quorate_test::piloted {
 
@@ -47,10 +50,10 @@ inline std::string draw_gate(sim::random& dice, id_range const& ids, int depth) 
     for (std::size_t i = 1; i < parts.size(); ++i) text += ", " + parts[i];
     return text + ")";
 }
-inline std::optional<quorum> draw_nested_tree(sim::random& dice, id_range const& ids) {
+inline std::optional<quorum> parse_tree(std::string const& text) {
     quorate::threshold_tree tree;
     quorate::letter_names names;
-    if (quorate::threshold_tree::parse(draw_gate(dice, ids, 2), names, tree)) return std::nullopt;
+    if (quorate::threshold_tree::parse(text, names, tree)) return std::nullopt;
     return quorum{tree};
 }
 
@@ -59,12 +62,32 @@ inline quorum draw_system(sim::random& dice, id_range const& ids) {
     for (;;) {
         auto const kind = dice.below(4);
         auto const q = kind == 0   ? draw_family(dice, ids)
-                       : kind == 1 ? draw_nested_tree(dice, ids)
+                       : kind == 1 ? parse_tree(draw_gate(dice, ids, 2))
                                    : draw_kind<quorate::sequential_terms>(dice, ids);
         if (q && std::ranges::equal(q->members(), ids) &&
             quorate::broken_laws<quorate::sequential_terms>(*q).empty())
             return *q;
     }
+}
+
+/// Puts the voters into two or three regions, of which each quorum needs two (doc/choosing.md).
+inline void draw_regions(sim::random& dice, layout& l) {
+    auto const voters = l.system.members().size();
+    auto const regions = 2 + dice.below(2);
+    std::string text;
+    std::size_t n = 0;
+    for (std::size_t region = 0; region < regions; ++region) {
+        auto const most = voters - n - (regions - region - 1);
+        auto const size = region + 1 == regions ? most : 1 + dice.below(most);
+        bool const needs_one = regions == 2 && region == 1;
+        text += concat({region == 0 ? "2 of (" : ", ", needs_one ? 1 : size / 2 + 1, " of ("});
+        for (auto const end = n + size; n < end; ++n) {
+            text += {static_cast<char>('a' + n), n + 1 == end ? ')' : ','};
+            l.zones[n + 1] = zone_name(region);
+        }
+    }
+    l.system = parse_tree(text + ")").value();
+    while (n < l.nodes) l.zones[++n] = zone_name(dice.below(regions));
 }
 
 inline layout draw_layout(sim::random& dice) {
@@ -73,7 +96,11 @@ inline layout draw_layout(sim::random& dice) {
     layout l{draw_system(dice, sim::first_ids(voters))};
     l.listed = voters + dice.below(others + 1);
     l.nodes = voters + others;
-    auto const zones = dice.below(zone_count + 1);
+    auto const style = dice.below(6);
+    if (style == 0) draw_regions(dice, l);
+    if (style == 1) l.system = quorum{quorate::majority{sim::first_ids(voters)}};
+    auto const zones = style == 0 ? 0 : dice.below(zone_count + 1);
+    bool const has_priorities = dice.chance(1, 3);
     bool const has_witnesses = dice.chance(1, 3);
     for (std::size_t n = 1; n <= l.nodes; ++n) {
         if (zones != 0 && dice.chance(9, 10)) l.zones[n] = zone_name(dice.below(zones));
@@ -82,39 +109,71 @@ inline layout draw_layout(sim::random& dice) {
         more.insert(n - 1);
         if (has_witnesses && n != 1 && dice.chance(1, 3) && sim::decides_without(more, l.system))
             l.witnesses = more;
+        else if (has_priorities) l.priorities[n] = static_cast<std::uint8_t>(dice.below(3));
     }
     if (dice.chance(1, 4)) l.remove_after = dead_after;
     if (dice.chance(1, 3)) l.snapshot_log_bytes = 2U << 10U;
+    if (l.nodes + 2 <= sim::nodes_max && dice.chance(1, 2)) l.extra_hosts = 2;
+    l.shared_address_votes = dice.chance(1, 2);
     return l;
 }
 
 /// One seed: staggered first starts, random faults that leave the cluster recoverable, and then
-/// `piloted_cluster::settle`.
+/// `piloted_cluster::settle`. A replay of the seed tests one claim of a report.
 class piloted_run {
 public:
+    /// Returns the story of a run that fails; otherwise an empty string.
+    static std::string run(std::uint64_t seed, tally& sum) {
+        piloted_run first{seed};
+        claim_sampler sampler{first.p_, seed};
+        first.p_.on_moment = [&] { sampler.read_report(++first.moments_); };
+        first.play();
+        for (auto const& [what, count] : first.p_.counts) sum[what] += count;
+        if (first.c_.failed() || !sampler.drawn()) return first.p_.failure();
+        ++sum["experiments on " + sampler.drawn()->claimed.source];
+        return piloted_run{seed}.replay(*sampler.drawn());
+    }
+
+private:
+    struct moment_reached : std::exception {};
+
     explicit piloted_run(std::uint64_t seed) : dice_{seed}, p_{seed, draw_layout(dice_)} {}
 
-    /// Returns the story of a run that fails; otherwise an empty string.
-    std::string run(tally& sum) {
-        p_.note(concat({p_.servers.listed, " of ", c_.size(), " servers are listed"}));
+    void play() {
+        p_.note(concat({p_.servers.listed, " of ", p_.servers.nodes, " servers are listed"}));
         bootstrap();
         if (dice_.chance(1, 6)) wipe_all_in_turn();
         for (auto faults = 4 + dice_.below(12); faults != 0; --faults) {
             strike();
             pass(up_to(milliseconds{1200}));
+            if (dice_.chance(1, 14) && p_.leader() != 0) restored_.take_backup(p_.leader());
         }
+        agenda_.clear();
+        ambush_ = nullptr;
+        if (!c_.failed() && dice_.chance(1, 2)) long_outage();
         if (!c_.failed()) p_.settle();
-        for (auto const& [what, count] : p_.counts) sum[what] += count;
+        if (!c_.failed() && restored_.has_backup()) restore();
+    }
+    std::string replay(experiment const& e) {
+        p_.on_moment = [&] {
+            if (++moments_ == e.moment) throw moment_reached{};
+        };
+        try {
+            play();
+        } catch (moment_reached const&) {
+            p_.note("the experiment begins");
+        }
+        if (c_.world().trace() != e.trace) return "the replay differs from the run";
+        test_claim(p_, e.claimed);
         return p_.failure();
     }
 
-private:
     duration up_to(duration most) { return dice_.between(duration{}, most); }
     /// Below the time of detection, about `stable_after`, or up to twice `dead_after`.
     duration outage() {
         return up_to(sim::pick(dice_, election_timeout, 2 * stable_after, 2 * dead_after));
     }
-    std::size_t any_node() { return 1 + dice_.below(c_.size()); }
+    std::size_t any_node() { return 1 + dice_.below(p_.servers.nodes); }
     void after(duration d, std::function<void()> f) { agenda_.emplace(p_.now() + d, std::move(f)); }
     void start_after(duration d, std::size_t n) {
         after(d, [this, n] {
@@ -145,7 +204,7 @@ private:
     }
 
     void bootstrap() {
-        for (std::size_t n = 1; n <= c_.size(); ++n)
+        for (std::size_t n = 1; n <= p_.servers.nodes; ++n)
             start_after(up_to(seconds{n <= p_.servers.listed ? 1 : 4}), n);
         if (dice_.chance(1, 3)) ambush_ = [this] { crash(1); };
         for (auto faults = dice_.below(4); faults != 0; --faults) {
@@ -157,15 +216,128 @@ private:
             c_.oracle().fail("O33: no cluster is bootstrapped");
     }
     void wipe_all_in_turn() {
-        for (std::size_t n = 1; n <= c_.size(); ++n)
+        for (std::size_t n = 1; n <= p_.servers.nodes; ++n)
             if (pass_until(seconds{3}, [&] { return p_.can_lose(n); })) wipe(n);
+    }
+
+    /// One fault that outlasts `dead_after`, in a cluster that has recovered from all others.
+    void long_outage() {
+        p_.recover();
+        if (c_.failed()) return;
+        auto const e = p_.configuration_at(p_.leader()).current;
+        auto const voters = e.quorum.members();
+        std::uint64_t const n =
+            dice_.chance(1, 3) ? p_.leader() : voters[dice_.below(voters.size())].value;
+        for (auto const each : {n, voters.front().value, voters.back().value})
+            if (dice_.chance(1, 2) && is_replaceable(each, e)) return crash_loop(each);
+        if (dice_.chance(1, 3)) {
+            tell("disk filled", n);
+            p_.fill_disk(n, dice_.chance(1, 2));
+        } else {
+            for (auto const& m : e.members) {
+                if (site_of(e, m.who) != site_of(e, e.find(node_id{n})->who)) continue;
+                tell("down with its zone", m.who.id.value);
+                crash_now(m.who.id.value);
+            }
+        }
+        pass(3 * dead_after);
+    }
+    bool is_replaceable(std::size_t n, electorate const& e) {
+        auto others = p_.running();
+        auto const rule = rule_of(e);
+        auto const runs = [&](member_id m) { return contains(others, m); };
+        if (!std::ranges::all_of(rule.voters, runs)) return false;
+        std::erase(others, c_.oracle().identity(n));
+        return sim::decides(rule, runs) &&
+               better_seating{e, others, p_.servers.listed}.can_replace_dead_voter();
+    }
+    /// The voter never runs for `stable_after`, so it must lose its seat.
+    void crash_loop(std::size_t n) {
+        tell("crash loops", n);
+        auto const down = milliseconds{10} + up_to(stable_after);
+        auto const up = up_to(stable_after - report_age);
+        for (auto const end = p_.now() + 6 * dead_after; p_.now() < end && !c_.failed();) {
+            c_.crash_now(n, sim::crash::process);
+            pass(down);
+            p_.start(n);
+            pass(up);
+            if (!contains(c_.oracle().committed_configuration()->now.voters,
+                          c_.oracle().identity(n)))
+                return;
+        }
+        p_.fail(concat({"O33: node ", n, " keeps crashing, and is not replaced"}));
+    }
+
+    /// The cluster is lost. Its backup is restored on one, some or all listed servers, which start
+    /// under faults. Then some are restored once more.
+    void restore() {
+        p_.on_moment = [this] { restored_.observe(); };
+        p_.servers.remove_after = {};
+        auto const able = nodes_in(slot_set::first(p_.servers.listed) - p_.servers.witnesses);
+        auto const any_able = [&] { return able[dice_.below(able.size())]; };
+        auto const one = dice_.chance(1, 2) ? 1 : any_able();
+        auto const halves = dice_.below(3);
+        ++p_.counts[std::array{"restores on one server", "restores on some servers",
+                               "restores on all servers"}[halves]];
+        for (auto const n : nodes_in(p_.neighbors)) p_.start(n);
+        p_.gone = {};
+        bool const has_waited = dice_.chance(1, 2) && restore_beside(one, any_able());
+        // The rest of a second cluster keeps calling the address that it loses here.
+        p_.neighbors = {};
+        for (auto const n : nodes_in(p_.own())) {
+            if (n == one && has_waited) continue;
+            c_.wipe_for_other_cluster(n);
+            if (n == one || (contains(able, n) && dice_.below(2) < halves)) restored_.restore(n);
+            start_after(outage(), n);
+        }
+        for (auto faults = dice_.below(4); faults != 0; --faults) {
+            pass(up_to(dead_after));
+            auto const fault = sim::pick(dice_, &piloted_run::crash, &piloted_run::partition,
+                                         &piloted_run::fill_disk);
+            (this->*fault)(any_node());
+        }
+        await_whole_cluster();
+        for (auto again = dice_.below(3); again != 0 && !c_.failed(); --again)
+            restore_again(dice_.chance(1, 3) ? 1 : any_able());
+    }
+    /// Node n must wait while a listed server has the old cluster, a second one, or another backup.
+    /// Returns whether n was restored.
+    bool restore_beside(std::size_t n, std::size_t other) {
+        if (p_.neighbors.contains(n - 1)) return false;
+        if (auto const shared = nodes_in(p_.neighbors & slot_set::first(p_.servers.listed));
+            !shared.empty())
+            other = shared.front();
+        else if (other == n) return false;
+        else if (!c_.oracle().configuration_at(other) || dice_.chance(1, 2))
+            restored_.restore(other, 1);
+        tell("restores beside other data", other);
+        restored_.restore(n);
+        p_.start(other);
+        p_.start(n);
+        pass(dead_after);
+        if (restored_.has_served()) p_.fail("O41: a restored server serves beside other data");
+        return true;
+    }
+    void restore_again(std::size_t n) {
+        if (!restored_.may_lose(n)) return;
+        tell("second restores", n);
+        restored_.restore(n);
+        if (dice_.chance(1, 2)) partition(n);
+        start_after(up_to(stable_after), n);
+        pass(detection);
+        await_whole_cluster();
+    }
+    void await_whole_cluster() {
+        if (!pass_until(seconds{40},
+                        [this] { return agenda_.empty() && restored_.shortcoming().empty(); }))
+            p_.fail("O41: after a restore, " + restored_.shortcoming());
     }
 
     void strike() {
         if (c_.failed()) return;
-        auto const leader = c_.leader();
+        auto const leader = p_.leader();
         auto const n = leader != 0 && dice_.chance(1, 5) ? leader : any_node();
-        switch (dice_.below(20)) {
+        switch (dice_.below(22)) {
             case 0:
             case 1: return crash(n);
             case 2:
@@ -183,6 +355,8 @@ private:
             case 14: return move_to_other_zone(n);
             case 15: return pause_autopilot();
             case 16: return change_membership(n);
+            case 17:
+            case 18: return fill_disk(n);
             default: ambush_ = [this] { disturb_change(); };
         }
     }
@@ -221,10 +395,22 @@ private:
         if (swap()) after(up_to(2 * dead_after), swap);
     }
     void kill_for_good(std::size_t n) {
-        if (!p_.can_lose(n)) return;
+        if (p_.gone.contains(n - 1) || !p_.can_lose(n)) return;
         tell("gone for good", n);
         crash_now(n);
         p_.gone.insert(n - 1);
+        if (p_.servers.extra_hosts == 0 || !p_.neighbors.empty()) return;
+        tell("address given to a second cluster", n);
+        p_.give_to_neighbor(n);
+        for (auto const each : nodes_in(p_.neighbors)) start_after(outage(), each);
+    }
+    void fill_disk(std::size_t n) {
+        tell("disk filled", n);
+        p_.fill_disk(n, dice_.chance(1, 2));
+        after(4 * up_to(dead_after), [this, n] {
+            tell("disk freed", n);
+            p_.free_disk(n);
+        });
     }
     void flap(std::size_t n) {
         tell("flapping", n);
@@ -242,14 +428,14 @@ private:
     void partition(std::size_t n) {
         slot_set side;
         bool const is_alone = dice_.chance(1, 2);
-        for (std::size_t i = 1; i <= c_.size(); ++i) {
+        for (std::size_t i = 1; i <= p_.servers.nodes; ++i) {
             if (i != n && (is_alone || dice_.chance(2, 3))) continue;
             side.insert(i);
             tell("cut off", i);
         }
         auto const d = outage();
-        for (std::size_t a = 1; a <= c_.size(); ++a)
-            for (std::size_t b = 1; b <= c_.size(); ++b)
+        for (std::size_t a = 1; a <= p_.servers.nodes; ++a)
+            for (std::size_t b = 1; b <= p_.servers.nodes; ++b)
                 if (side.contains(a) && !side.contains(b)) cut_for(d, a, b);
     }
     void break_link(std::size_t n) {
@@ -266,7 +452,7 @@ private:
     }
     /// Strikes the leader, or a server that the newest configuration gives a new place.
     void disturb_change() {
-        auto n = c_.leader();
+        auto n = p_.leader();
         if (n == 0) return;
         ++p_.counts["changes disturbed"];
         if (auto const now = p_.configuration_at(n); now.target && dice_.chance(1, 2))
@@ -305,9 +491,11 @@ private:
     sim::random dice_;
     piloted_cluster p_;
     cluster& c_ = p_.c;
+    restored_cluster restored_{p_};
     std::multimap<instant, std::function<void()>> agenda_;
     std::function<void()> ambush_;  ///< follows the next configuration entry
     slot_set have_started_;
+    std::uint64_t moments_ = 0;
 };
 
 }  // namespace quorate_test::piloted

@@ -100,6 +100,8 @@ inline constexpr checked_property checked_properties[] = {
     {"O38", "after faults end, a catalog finishes its work, and then changes nothing",
      suspects::none},
     {"O39", "a host with a new disk is joining until its replicas are replaced", suspects::none},
+    {"O40", "a loss that a report allows does no harm", suspects::none},
+    {"O41", "a restore ends with one whole cluster that has the data", suspects::none},
     {"recovery", "a restarted node finds all data that it synced, or detects the damage",
      suspects::store},
     {"codec", "whatever a node encodes can be decoded", suspects::policies},
