@@ -206,7 +206,7 @@ public:
         if (!is_open()) return is_suspended_ ? abandons_turn_at_ : instant::max();
         if (conductor_.is_asking()) return conductor_.deadline();
         if (!pump_.raft()) return says_.opening_due(pump_.now());
-        bool const is_disk_busy = disk_use_ == disk_use::space || disk_use_ == disk_use::types;
+        bool const is_disk_busy = disk_use_ != disk_use::none && disk_use_ != disk_use::log;
         return std::min({pump_.deadline(is_disk_busy), waiters_.deadline(), admin_.deadline(),
                          snapshots_.deadline(), conductor_.deadline(), space_deadline()});
     }
