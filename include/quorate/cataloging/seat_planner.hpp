@@ -20,8 +20,8 @@ namespace quorate::inline v1::cataloging {
 /// Decides the next membership change of a group (rule: autopilot-never-worsens). Pure.
 ///
 /// Each improvement achieves one of these, and keeps those before it: writes are in two zones, the
-/// voters share fewer zones, they share fewer machines, and the sum of the squares of the hosts'
-/// loads is lower. Placement therefore settles.
+/// group survives more zones, the voters share fewer zones, they share fewer machines, and the sum
+/// of the squares of the hosts' loads is lower. Placement therefore settles.
 class seat_planner {
 public:
     /// Accepts the groups that `seats_of` accepts.
@@ -135,6 +135,12 @@ private:
         return servers_near(g_.all.host(to)) < servers_near(host_of(moved)) &&
                copies(seats_, rule_).is_weaker_than(copies_after(moved, to));
     }
+    /// Whether the group then survives one more zone. Four votes survive neither of two zones that
+    /// have two each, and with a witness that split may add no copy either.
+    bool frees_zone(seat const& moved, host_view const& to) const {
+        auto const& from = host_of(moved);
+        return !voters_near(from, moved).empty() && tips_zone(from, moved) && !tips_zone(to, moved);
+    }
     bool shares_zone(host_view const& h, seat const& s) const {
         return h.record.zone == host_of(s).record.zone;
     }
@@ -211,7 +217,8 @@ private:
                                    : old.is_full   ? "is full"
                                                    : "cannot run it";
         return replace(s, reason, [&](host_view const& h) {
-            return is_majority() || voters_near(h, s).empty() || !tips_zone(h, s, rule_.voters());
+            bool const stays_alone = (voters_near(old, s) | voters_near(h, s)).empty();
+            return is_majority() || stays_alone || !tips_zone(h, s, rule_.voters());
         });
     }
     /// The exception for a dead voter of a majority (rule: autopilot-keeps-copies).
@@ -431,11 +438,12 @@ private:
                 bool const spreads =
                     (after < before || (after == before && is_lighter)) &&
                     (after.first == 0 || shares_zone(h, *from) || !tips_zone(h, *from));
-                return (spreads || adds_copies(*from, id)) && keeps_copies(*from, id);
+                return (spreads || adds_copies(*from, id) || frees_zone(*from, h)) &&
+                       keeps_copies(*from, id);
             };
             auto s = move(step_kind::improvement, *from, "has more than its share", is_better);
             if (s && (neighbors(g_.all.host(s.what.to), *from) < before ||
-                      adds_copies(*from, s.what.to)))
+                      adds_copies(*from, s.what.to) || frees_zone(*from, g_.all.host(s.what.to))))
                 s.reason = "shares its zone or machine with another member";
             if (s) return s;
         }

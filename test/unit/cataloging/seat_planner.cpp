@@ -139,6 +139,28 @@ BOOST_AUTO_TEST_CASE(a_vote_returns_with_its_zone_even_if_the_witness_is_there) 
     BOOST_TEST(scene("aaabb", {1, 2, 3, 4}).planned() == (ids{1, 2, 4, 5}));
 }
 
+BOOST_AUTO_TEST_CASE(an_even_split_that_adds_no_copy_is_undone) {
+    auto const planned_from = [](ids const& members) {
+        scene s{"aawbb", members};
+        s.host(3).record.zone = "a";
+        return s.planned();
+    };
+    BOOST_TEST(planned_from({1, 3, 4, 5}) == (ids{1, 2, 3, 4}));
+    BOOST_TEST(planned_from({1, 2, 3, 4}).empty());
+    BOOST_TEST(scene("aaabb", {1, 2, 4, 5}).planned().empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_system_that_needs_each_voter_is_not_repaired_into_a_further_zone) {
+    auto const planned_in = [](char const* zones) {
+        scene s{zones};
+        s.use_thresholds({1, 2, 3}, {3, 2});
+        s.host(3).is_unstable = true;
+        return s.planned();
+    };
+    BOOST_TEST(planned_in("aaab").empty());
+    BOOST_TEST(planned_in("aabc") == (ids{1, 2, 4}));
+}
+
 BOOST_AUTO_TEST_CASE(growth_into_one_zone_needs_the_operator) {
     scene s{"aba", {1, 2}};
     BOOST_TEST((s.next().kind == step_kind::obstacle));
