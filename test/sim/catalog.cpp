@@ -12,6 +12,7 @@
 #include <support/seeds.hpp>
 #include <vector>
 #include "catalog_checks.hpp"
+#include "catalog_combined_run.hpp"
 #include "catalog_run.hpp"
 
 BOOST_AUTO_TEST_SUITE(sim_catalog)
@@ -113,6 +114,16 @@ void sweep(operation const& o) {
     BOOST_TEST(count + only != 0U);
 }
 
+/// Repeats the run up to its last experiment, and returns the story of that.
+std::string replay_last_experiment(std::uint64_t seed, combined_run const& original) {
+    combined_run again{seed};
+    again.replayed = original.experiments;
+    auto const story = again.run();
+    BOOST_TEST((again.last_damage == original.last_damage));
+    return codecs::concat({"\n", again.oracle().violation(), "\n  ",
+                           story.substr(story.find("the experiment begins"))});
+}
+
 /// A fleet that has settled, and must do so again at the end of the test.
 struct settled_fleet : checked_fleet {
     explicit settled_fleet(layout const& l) : checked_fleet{1, l} {
@@ -162,6 +173,43 @@ BOOST_AUTO_TEST_CASE(random_runs_lose_nothing_and_settle) {
           "new disks joined", "rebuilds without some hosts", "replicas replaced"})
         BOOST_TEST(count / 40 <= sum[what],
                    what << ": " << sum[what] << " in " << count << " runs");
+}
+
+BOOST_AUTO_TEST_CASE(combined_faults_refute_no_claim_and_weaken_no_group) {
+    auto const only = test::from_environment("QUORATE_SEED", 0);
+    auto const first = only != 0 ? only : test::from_environment("QUORATE_FIRST_SEED", 1);
+    auto const count = only != 0 ? 1 : runs();
+    tally sum;
+    for (auto seed = first; seed < first + count; ++seed) {
+        BOOST_TEST_CHECKPOINT("seed " << seed);
+        combined_run r{seed};
+        auto failure = r.run();
+        if (r.is_refuted) failure += replay_last_experiment(seed, r);
+        BOOST_TEST(failure.empty(), "\n" << failure << "\nreplay with: QUORATE_SEED=" << seed
+                                         << " simulation --run_test='sim_catalog/combined*'");
+        for (auto const& [what, times] : r.reached) sum[what] += times;
+        sum["experiments"] += r.experiments;
+    }
+    for (auto const& [what, times] : sum) BOOST_TEST_MESSAGE(what << ": " << times);
+    if (count < 40) return;
+    for (auto const* const what :
+         {"catalogs restored", "claims tested", "claims withdrawn in time", "hosts full",
+          "hosts in a crash loop", "hosts slow to receive", "second catalogs",
+          "starts with single copies", "writes found in two zones"})
+        BOOST_TEST(count / 40 <= sum[what],
+                   what << ": " << sum[what] << " in " << count << " runs");
+}
+
+// A repair splits four votes evenly, or moves a needed vote to a further zone.
+BOOST_AUTO_TEST_CASE(combinations_that_have_left_a_group_weaker_pass) {
+    for (std::uint64_t const seed : {70U, 82U, 973U}) BOOST_TEST(combined_run{seed}.run() == "");
+}
+
+BOOST_AUTO_TEST_CASE(an_experiment_in_a_child_process_equals_its_replay) {
+    combined_run r{1};
+    BOOST_TEST(r.run() == "");
+    BOOST_REQUIRE(r.last_damage.has_value());
+    replay_last_experiment(1, r);
 }
 
 // A snapshot's transfer is overtaken by the log, and a wiped host is asked for a replica early.

@@ -64,7 +64,7 @@ private:
     void check_rest() {
         for (int late = 0; settle(); ++late) {
             auto const before = steps;
-            run_for(dead_after + 2 * stable_after);
+            run_for(plan.dead_after + 2 * stable_after);
             if (steps == before) return check_status();
             if (late == 3) oracle().fail("O38: the replicas never stop changing");
         }

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <quorate/catalog.hpp>
@@ -41,6 +42,7 @@ struct layout {
     std::uint64_t snapshot_log_bytes = 4096;
     duration disk_most = milliseconds{3};
     duration remove_after{};
+    duration dead_after = cataloged::dead_after;
 
     sim::fleet_options options() const {
         sim::fleet_options o;
@@ -105,6 +107,8 @@ public:
     int unanswered_rebuilds = 0;  ///< attempts of the newest request
     std::set<incarnation> lost_stores;
     bool is_paused = false;
+    /// If set, it gets the rules before and after each change that a leader begins.
+    std::function<void(watched&, decision_rule const&, decision_rule const&)> judge_change;
 
     instant now() { return world().now(); }
     catalog_type& catalog(std::size_t n) {
@@ -217,7 +221,7 @@ private:
                           .replicas = plan.replicas,
                           .catalog_replicas = plan.catalog_replicas,
                           .stable_after = stable_after,
-                          .dead_after = dead_after,
+                          .dead_after = plan.dead_after,
                           .remove_after = plan.remove_after,
                           .moves_max = plan.moves_max};
         for (std::size_t k = 1; k <= plan.listed; ++k)
@@ -282,6 +286,7 @@ private:
                   : after.voters.size() < before.voters.size() ? "groups shrunk"
                                                                : "replicas replaced"];
         w.before = before;
+        if (judge_change) judge_change(w, before, after);
         for (auto const m : before.voters)
             if (next.goal && std::ranges::count(next.now.members, m) == 0)
                 w.oracle->vacated.insert(m.store);

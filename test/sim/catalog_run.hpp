@@ -37,13 +37,9 @@ inline layout draw_layout(std::uint64_t seed) {
 /// faults and requests. No disk is lost that a group or the catalog needs.
 class catalog_run : public checked_fleet {
 public:
-    explicit catalog_run(std::uint64_t seed) : checked_fleet{seed, draw_layout(seed)} {}
+    explicit catalog_run(std::uint64_t seed) : catalog_run{seed, draw_layout(seed)} {}
 
     std::string run() {
-        note(std::to_string(size()) + " hosts, " + std::to_string(plan.listed) +
-             " listed, zones '" + plan.zones + "', witness bits " +
-             std::to_string(plan.witnesses.bits()) + ", " + std::to_string(plan.replicas) +
-             " replicas");
         begin();
         for (auto left = 4 + dice.below(14); left != 0 && !failed(); --left) {
             if (dice.chance(1, 2)) make_request();
@@ -56,7 +52,14 @@ public:
         return finish();
     }
 
-private:
+protected:
+    catalog_run(std::uint64_t seed, layout const& l) : checked_fleet{seed, l} {
+        note(std::to_string(size()) + " hosts, " + std::to_string(plan.listed) +
+             " listed, zones '" + plan.zones + "', witness bits " +
+             std::to_string(plan.witnesses.bits()) + ", " + std::to_string(plan.replicas) +
+             " replicas");
+    }
+
     std::size_t any_host() { return dice.chance(1, 3) ? catalog_leader() : 1 + dice.below(size()); }
     duration any_time() { return dice.between({}, milliseconds{sim::pick(dice, 100, 1000, 4000)}); }
     /// The next fault often comes in the middle of a change.
@@ -286,6 +289,7 @@ private:
               [&] { return serving().size() + has_lost_host_ == size() && has_catalog(); });
     }
 
+private:
     bool const rebuilds_ = dice.chance(1, 3);
     bool is_over_ = false;
     bool has_lost_host_ = false;
