@@ -24,7 +24,11 @@ disk_level note_disk_levels(state<Rules>& s, F level_of) {
     if (!l) return disk_level::ample;
     auto const level_at = [&](std::size_t at) { return level_of(s.voters.members()[at].id); };
     auto worst = disk_level::low;
-    for (std::size_t at = 0; at < l->peers.size(); ++at) worst = std::max(worst, level_at(at));
+    for (std::size_t at = 0; at < l->peers.size(); ++at) {
+        auto const level = level_at(at);
+        worst = std::max(worst, level);
+        l->peers[at].is_full = disk_level::full <= level;
+    }
     auto needed = disk_level::low;
     auto const counts = [&](std::size_t at) {
         return level_at(at) <= needed &&

@@ -108,6 +108,7 @@ struct peer {
     bool has_slow_disk = false;
     /// Its disk is full, and a quorum does not need it. It gets no entries (full_disks.hpp).
     bool is_spared = false;
+    bool is_full = false;  ///< its disk is full, whether or not a quorum needs it
     /// It is known to be dead, until it answers again. Only noted with witnesses (witness.hpp).
     bool is_down = false;
     /// Refusals that led nowhere since `match` last rose; at most refusals_max.

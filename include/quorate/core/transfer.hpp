@@ -151,6 +151,7 @@ bool may_be_preferred(state<Rules> const& s, leader const& l, std::size_t at) {
     // Writes would wait while a slow disk stores its vote (rule: rest-skips-slow-disks).
     if (l.peers[at].has_slow_disk && !l.peers[*s.voters.position(s.self)].has_slow_disk)
         return false;
+    if (l.peers[at].is_full) return false;  // (rule: full-disks-are-spared)
     return is_fit_to_lead(s, l, at) && !has_backoff(s, s.voters.members()[at]);
 }
 
