@@ -349,7 +349,8 @@ BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     of_host.links.emplace_back();
     static constexpr service::machine_operations any_service;
     observers::exposition of_catalog;
-    put_catalog(of_catalog, {.phase = catalog_phase::settled, .is_complete = true});
+    put_catalog(of_catalog,
+                {.phase = catalog_phase::settled, .is_complete = true, .has_margins = true});
     check_page("metrics.md", to_prometheus(none, leader_with_autopilot()) +
                                  to_prometheus(none, of_host) + of_catalog.take() +
                                  service::service_metrics{any_service}.text());

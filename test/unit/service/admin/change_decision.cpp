@@ -40,10 +40,12 @@ BOOST_AUTO_TEST_CASE(a_plan_changes_nothing_and_warns_of_a_member_that_repairs_i
         (decide({.verb = cluster_verb::remove, .id = {3}}, r).kind == answer_kind::not_leader));
 }
 
-BOOST_AUTO_TEST_CASE(a_plan_warns_of_a_member_that_is_down) {
-    auto const text =
-        decide({.verb = cluster_verb::remove, .plan = true, .id = {3}}, report()).text;
-    BOOST_TEST(text.find("WARNING: node 3 is down") != std::string::npos, text);
+BOOST_AUTO_TEST_CASE(a_plan_warns_of_a_voter_that_is_down_but_not_of_a_learner) {
+    auto r = report();
+    r.members[1].reachable = quorate::reachability::no;
+    auto const text = decide({.verb = cluster_verb::remove, .plan = true, .id = {3}}, r).text;
+    BOOST_TEST(text.find("WARNING: node 2 is down") != std::string::npos, text);
+    BOOST_TEST(text.find("WARNING: node 3") == std::string::npos, text);
 }
 
 BOOST_AUTO_TEST_CASE(a_dry_run_with_nothing_to_do_is_planned) {
