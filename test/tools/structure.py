@@ -179,7 +179,7 @@ PARTS = {
     "autopilot": Part(
         "manages a cluster's members", "autopilot.hpp",
         {"piloting": Layer("autopilot.hpp piloting/", f"{CALLS} node")},
-        allows={Ban.TYPE_ERASURE: "autopilot.hpp piloting/"}),
+        allows={Ban.TYPE_ERASURE: "autopilot.hpp piloting/"}, asserts="piloting/"),
     "backups": Part(
         "takes and restores backups", "backups/take.hpp backups/restore.hpp",
         {"backups": Layer("backups/", f"{NODE} core log_stores snapshot_stores machines",
