@@ -21,7 +21,7 @@ x-server: &server
     # No TLS and no tokens: this host and the containers on this network have every right.
     - --trust-network
   healthcheck:
-    test: [CMD, curl, --silent, --fail-with-body, --noproxy, "*", "http://127.0.0.1:7379/healthy"]
+    test: [CMD, curl, --silent, --fail-with-body, --noproxy, "*", "http://127.0.0.1:7379/ready"]
     interval: 2s
     timeout: 2s
     retries: 3

@@ -49,7 +49,7 @@ spec:
         - podSelector:
             matchLabels: {stock-client: "true"}
       ports: [{port: 7379}]
-    - ports: [{port: 7579}]  # only /metrics and the probes
+    - ports: [{port: 7579}]  # only /metrics and /ready
 ---
 # Kubernetes cannot tell voters from spares, so more replicas do not allow more evictions.
 apiVersion: policy/v1
@@ -157,8 +157,9 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 12  # two minutes; keep it above the time to load a snapshot
+          # A witness never passes /ready, so give it /healthy, which is on the same port.
           readinessProbe:
-            httpGet: {path: /ready, port: metrics}  # for a witness, use /healthy
+            httpGet: {path: /ready, port: metrics}
             periodSeconds: 2
             timeoutSeconds: 2
             failureThreshold: 3  # an election takes no server out of the service

@@ -90,7 +90,8 @@ def readmit_only_after_resuming(cluster: Cluster, op: Operator) -> None:
     cluster[dead].kill()
     until("the replacement is planned", lambda: op.show("autopilot")["next"] == "replace")
     op.run("autopilot", "autopilot: waiting", f"it will give the place of node {dead}")
-    op.run("members", "the autopilot replaces it")
+    # The autopilot notices a refused connection before the leader misses the heartbeats.
+    until("the member is down", lambda: "the autopilot replaces it" in op.run("members"))
 
 
 def main() -> None:

@@ -97,7 +97,8 @@ BOOST_AUTO_TEST_CASE(monitors_are_told_how_a_server_is) {
     linked.links.emplace_back();
     quorate::observers::put_host(of_others, linked);
     quorate::observers::put_catalog(
-        of_others, {.phase = quorate::catalog_phase::settled, .is_complete = true});
+        of_others,
+        {.phase = quorate::catalog_phase::settled, .is_complete = true, .has_margins = true});
     static constexpr quorate::service::machine_operations any_service;
     auto const all =
         scrape + of_others.take() + quorate::service::service_metrics{any_service}.text();
