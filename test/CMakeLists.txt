@@ -169,7 +169,7 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(group_repair 900 LONG "${here}/servers/groups/repair.py" <shard_server>
         <quoratectl>)
     quorate_check(group_leaders 600 "${here}/servers/groups/leaders.py" <shard_server>
-        <quoratectl>)
+        <quoratectl> ALONE)  # after a second, the lowest ID wins all elections
     quorate_program(group_client servers/groups/client.cpp LINK quorate::client)
     quorate_check(group_catalog 900 "${here}/servers/groups/catalog.py"
         <shard_server> <quoratectl> <group_client>)
