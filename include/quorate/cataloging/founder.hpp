@@ -162,8 +162,8 @@ private:
         return {
             errc::store_foreign,
             codecs::concat({"hosts ", all.begin()->first.value, " and ", all.rbegin()->first.value,
-                            " were restored from different backups, or with different lists; "
-                            "repeat the wrong restore in a new directory, or accept the mix "
+                            " were restored from different backups, or with different lists; ",
+                            "repeat the wrong restore in a new directory, or accept the mix ",
                             "with 'quoratectl catalog rebuild'"})};
     }
     failure find_two_groups() const {

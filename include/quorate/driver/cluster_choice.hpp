@@ -72,7 +72,7 @@ public:
         return codecs::concat(
             {"node ", peer.who.id.value, " at ", peer.address, " belongs to cluster ",
              to_text(peer.cluster),
-             ", but does not have this server's list; if this server should "
+             ", but does not have this server's list; if this server should ",
              "join that cluster and does not, give both the same list (--found)"});
     }
 
