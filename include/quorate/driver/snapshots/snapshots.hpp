@@ -85,7 +85,7 @@ public:
         }
     }
 
-    /// Loads the machine, behind the opening of the log and where that runs. The snapshots of
+    /// Loads the machine, after the log is opened and on the same thread. The snapshots of
     /// the cluster `given_up`, if any, are removed.
     [[gnu::cold]] failure restore(recovered_log& log, cluster_id given_up) {
         auto& progress = says_.board().opening();
