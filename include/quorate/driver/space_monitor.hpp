@@ -61,6 +61,7 @@ public:
         is_measuring_ = false;
         auto const before = status_.level;
         status_ = {};
+        capacity_ = found_ ? found_->capacity : 0;
         if (found_) {
             reserve_ = std::min(reserve_max_, found_->capacity / 4);
             auto const snapshots = std::min(snapshot_bytes_, snapshot_bytes);
@@ -72,6 +73,14 @@ public:
     }
 
     disk_status const& status() const { return status_; }
+    /// The size of the disk in bytes; 0 if it is unknown.
+    std::uint64_t capacity() const { return capacity_; }
+    /// The free bytes above the level `low`, or the missing ones as a negative number; 0 if the
+    /// space is unknown. Copies in flight count only as far as they are written.
+    std::int64_t headroom() const {
+        if (capacity_ == 0) return 0;
+        return static_cast<std::int64_t>(status_.available_bytes - status_.needed_bytes - reserve_);
+    }
     /// The bytes that snapshots may take without endangering the log.
     std::uint64_t room() const {
         if (status_ == disk_status{}) return ~std::uint64_t{0};
@@ -115,6 +124,7 @@ private:
     instant due_at_ = instant::min();
     std::optional<disk_space> found_;  ///< belongs to `measure` until `end`
     disk_status status_;
+    std::uint64_t capacity_ = 0;
     bool is_measuring_ = false;
 };
 
