@@ -75,6 +75,23 @@ inline char const* to_string(catalog_phase e) {
     return "unknown";
 }
 
+/// A host's disk by its last report, and whether the other hosts could take its replicas.
+struct catalog_space {
+    std::uint64_t capacity_bytes = 0;  ///< 0 if the host reports no sizes, and so are the next two
+    std::uint64_t free_bytes = 0;
+    std::uint64_t room_bytes = 0;     ///< the free bytes above `disk_level::low`
+    std::uint64_t replica_bytes = 0;  ///< roughly what a drain would copy; 0 for a witness
+    /// Whether the next two are known. They estimate a drain of this host alone, which fits if both
+    /// are 0. A host that reports no sizes is taken to have room unless it is low on space.
+    bool has_forecast = false;
+    /// The disk space that the other hosts lack for its replicas, apart from the stranded ones.
+    std::uint64_t missing_bytes = 0;
+    /// Its replicas that no host could take even with a larger disk: each other host is a member
+    /// already, is down, has reached another limit, or is in a zone that would be less safe.
+    std::uint64_t stranded = 0;
+    friend bool operator==(catalog_space const&, catalog_space const&) = default;
+};
+
 struct catalog_host {
     node_id id;
     std::string address{};         ///< for other hosts
@@ -94,6 +111,7 @@ struct catalog_host {
     std::uint64_t needed_by = 0;
     /// Those of them that could lose acknowledged writes if its disk were destroyed now.
     since<2, std::uint64_t> sole_copies{};
+    since<2, catalog_space> space{};
 };
 
 struct catalog_zone {
@@ -126,6 +144,8 @@ struct catalog_counts {
     std::uint64_t replicas_deleted = 0;
     /// Live groups that survive less than they would with the best choice of the working hosts.
     since<2, std::uint64_t> weakened{};
+    /// Groups whose repair, drain or growth waits, because it fits on no host's disk.
+    since<2, std::uint64_t> without_room{};
 };
 
 /// What the catalog's leader sees and does. While the phase is `leaderless`, the other fields are
@@ -150,6 +170,8 @@ struct catalog_status {
     std::vector<catalog_note> troubles{};  ///< likewise; each says what to do
     /// False if the leader's program is too old to report `sole_copies` and `weakened`.
     since<2, bool> has_margins{};
+    /// The phase is `waiting`, and the autopilot has done all that it can. `text` has the remedy.
+    since<2, bool> needs_operator{};
 };
 
 }  // namespace quorate::inline v1
