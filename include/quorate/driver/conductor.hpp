@@ -6,15 +6,14 @@
 #include <algorithm>
 #include <cassert>
 #include <cstddef>
+#include <memory>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/core/on_demand.hpp>
-#include <quorate/driver/admissions.hpp>
 #include <quorate/driver/announcer.hpp>
 #include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
-#include <quorate/driver/cluster_search.hpp>
 #include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/identity.hpp>
@@ -23,6 +22,7 @@
 #include <quorate/driver/lifecycle.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/network.hpp>
+#include <quorate/driver/pilot_hooks.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/first_snapshot.hpp>
@@ -146,7 +146,11 @@ public:
         if (options_.witness && r.call == start_call::bootstrap) r.call = start_call::join;
         if (plan.importer && plan.importer != options_.id && r.call == start_call::bootstrap)
             r.call = start_call::join;
-        if (plan.is_automatic) take_list(plan);
+        if (plan.is_automatic) {
+            assert(pilot_);  // its first tick has come before
+            pilot_->take_list(*pilot_, plan);
+            has_list_ = true;
+        }
         identity_.begin(r.call, std::move(plan), first_level(options_, machine_.traits()));
         show_program();
         advance(event::start);
@@ -174,29 +178,7 @@ public:
         announce(r.which, std::move(r.address));
         publish_announcement();
     }
-    [[gnu::cold]] void on(requests::tick& r) {
-        if (stage::closing <= life_.at()) {
-            if (r.op) complete_with_error(r.op, why_not());
-            return;
-        }
-        end_tick(as_error_code(errc::cancelled));
-        bool const has_autopilot = static_cast<bool>(r.status);
-        says_.board().set(&node_status::autopilot, std::move(r.status));
-        if (std::exchange(identity_.announced().autopilot, has_autopilot) != has_autopilot)
-            publish_announcement();
-        if (!has_autopilot) return;  // `pilot_` stays, because the next autopilot needs the list
-        auto& p = pilot_.get_or_make();
-        p.op = std::move(r.op);
-        p.due = pump_.now() + r.pause;
-        p.stable_after = r.stable_after;
-        // Followers do this too, because they may lead before the next tick
-        // (rule: half-dead-is-dead).
-        if (!runs()) return;
-        for (auto const& m : says_.board().now().members)
-            if (m.priority != 0 && m.who.id != options_.id &&
-                std::ranges::find(r.steady, m.who.id) == r.steady.end())
-                pump_.defer_preference(m.who, p.due + r.pause);
-    }
+    void on(requests::tick& r) { r.deliver(this, r); }
     void on(requests::abandon&) {
         calls_.abandon();
         advance(event::must_end);
@@ -213,7 +195,7 @@ public:
         bool const takes_part = stage::running <= life_.at() && d.sender == identity_.cluster();
         if (!takes_part && life_.at() != stage::unnamed && !is_asking()) return false;
         // (rule: servers-join-their-own-list)
-        if (!takes_part && has_list() && d.sender != search_->choice.own().sought) return false;
+        if (!takes_part && has_list() && !pilot_->seeks(*pilot_, d.sender)) return false;
         if (m.to != identity_.self()) return tell(identity_.misdirected(m)), false;
         if (takes_part) return !initial_ || accepts(d.parcel);
         if (is_asking()) {
@@ -232,30 +214,21 @@ public:
     void on(mail::met& m) {
         // Any caller may claim to be any node. So a first member is who answers where the list has
         // it, and a caller without a cluster is not even dialled (rule: strangers-cost-little).
-        if (m.only_asked) return on_question(m.peer);
-        if (m.peer.answered_at.empty() && !m.peer.cluster) return;
-        bool const counts = !pilot_ || screen(m.peer);
-        // Until its store is bound, the transport also keeps connections with other clusters.
-        if (has_list() && m.peer.cluster && !network_.cluster()) search_->defer(m.peer);
+        if (m.only_asked && pilot_) pilot_->on_question(*pilot_, m.peer);
+        if (m.only_asked || (m.peer.answered_at.empty() && !m.peer.cluster)) return;
+        bool counts = true;
+        if (pilot_) counts = pilot_->on_connected(*pilot_, m.peer);
         else on_connected(m.peer);
         if (counts && life_.at() == stage::meeting) meet(&m.peer);
     }
     void on(mail::answered& a) {
-        if (!looks_for_cluster()) return;
-        if (!a.why) screen(a.peer);
-        if (is_asking()) search_->restored->on_answer(a.id, a.peer, a.why, pump_.now());
-        tell(pilot_->admissions.on_answer(a.id, a.peer, a.why));
-        if (life_.at() != stage::meeting) return;
-        if (a.why) identity_.bootstrapping().lose(a.id);
-        else meet(&a.peer);
+        if (pilot_) pilot_->on_answer(*pilot_, a);
     }
     void on(mail::down& d) {
-        if (is_asking()) search_->restored->on_down(d.id, pump_.now());
-        if (pilot_ && std::ranges::find(pilot_->down, d.id) == pilot_->down.end())
-            pilot_->down.push_back(d.id);
+        if (pilot_) pilot_->on_down(*pilot_, d.id);
     }
     void on(mail::lost& l) {
-        if (has_list() && l.dialled) search_->on_lost(l.id);
+        if (has_list() && l.dialled) pilot_->on_lost(*pilot_, l.id);
         network_.on_lost(l.id, l.dialled);
         if (l.dialled && life_.at() == stage::meeting) identity_.bootstrapping().lose(l.id);
     }
@@ -269,28 +242,18 @@ public:
 
     /// Blocks, where the log is about to be opened. A host chooses the stores of its replicas.
     [[gnu::cold]] void prepare(open_request& request) {
-        if (has_list() && search_->job.reopens) {
-            // If this fails, so does the opening.
-            static_cast<void>(guarded("the log store", [this] {
-                disk_.store().close();
-                return failure{};
-            }));
-            return;
-        }
+        if (has_list() && pilot_->close_to_reopen(*pilot_)) return;
         if (!is_hosted && identity_.may_bootstrap() && !options_.witness)
             request.fresh =
                 tagged_store(request.fresh, machine_.hosted(), imports(), initial_.get_or_make());
     }
     /// Blocks, where the log was opened. Compares the types with their record, loads the newest
     /// snapshot that the log reaches, and checks that this program can decode the log's commands.
-    template <class Record>
-    [[gnu::cold]] void check_store(disk_answer& a, Record& types) {
+    [[gnu::cold]] void check_store(disk_answer& a, type_record_of<Policies>& types) {
         a.unusable = identity_.check_role(a.log.identity, options_.witness);
         if (a.unusable) return;
-        if (has_list() && !read_origin(a, types)) return;
-        auto const given_up = has_list() && search_->job.record.is_discarded(a.log)
-                                  ? search_->job.record.cluster
-                                  : cluster_id{};
+        cluster_id given_up;
+        if (has_list() && !pilot_->read_origin(*pilot_, a, types, given_up)) return;
         a.unusable = guarded("the file policy", [&] { return types.open(a.log.identity.store); });
         if (a.unusable) return;
         a.unusable = snapshots_.restore(a.log, given_up);
@@ -315,8 +278,7 @@ public:
     [[gnu::cold]] void on_opened(disk_answer a) {
         if (!is_open()) return advance(a.bad ? event::not_opened : event::opened_in_vain);
         if (a.bad) return advance(event::not_opened, std::move(a.bad));
-        if (has_list()) search_->on_opened(a.log.identity);
-        if (has_list() && search_->job.found != offline_data::none) return begin_asking(a.log);
+        if (has_list() && pilot_->asks_first(*pilot_, a.log)) return;
         auto const opened = identity_.read(a.log);
         auto from = identity_.restore(a.log, a.unusable);
         if (auto const bad = std::move(scan_failure_); bad && !a.unusable) a.unusable = *bad;
@@ -328,7 +290,7 @@ public:
             if (c.at.index <= from.applied()) past.era = c.value.era;
         if (has_list())
             for (auto const& c : from.configurations)
-                search_->follow(c.value, &from.configurations.front().value, from.self);
+                pilot_->follow(*pilot_, c.value, &from.configurations.front().value, from.self);
         machine_.start_at(from.applied(), past);
         machine_.time().start(options_.core, from.last, pump_.now());
         pump_.start(std::move(from), options_.entropy());
@@ -355,18 +317,11 @@ public:
     /// joins needs its old record until it has the leader's snapshot.
     bool begin_saving_origin() {
         return has_list() && runs() && pump_.works() && pump_.raft()->configuration() &&
-               disk_.call() == disk_call::none && search_->begin_saving();
+               disk_.call() == disk_call::none && pilot_->begin_saving(*pilot_);
     }
     /// Blocks.
-    template <class Record>
-    [[gnu::cold]] void save_origin([[maybe_unused]] Record& types) {
-        if constexpr (requires { types.restore_file(); }) {
-            auto& job = search_->job;
-            job.has_failed = static_cast<bool>(
-                guarded("the file policy", [&] { return job.record.write(types.restore_file()); }));
-        }
-    }
-    void end_saving_origin() { search_->end_saving(); }
+    void save_origin(type_record_of<Policies>& types) { pilot_->save(*pilot_, types); }
+    void end_saving_origin() { pilot_->end_saving(*pilot_); }
 
     // ---- in each batch
 
@@ -381,7 +336,7 @@ public:
         network_.follow(*c, raft.configuration_id());
         if (has_list()) {
             auto const* const before = raft.state().log.configuration_before();
-            search_->follow(*c, before ? &before->value : nullptr, raft.self());
+            pilot_->follow(*pilot_, *c, before ? &before->value : nullptr, raft.self());
         }
         note_level(options_, machine_.traits(), c->era.level);
         introduce();
@@ -390,16 +345,7 @@ public:
     }
     /// Lets handshakes name the leader, for servers that ask to be admitted.
     void announce_leader() {
-        if (!pilot_ || !network_.is_open()) return;
-        auto const* const c = pump_.raft()->configuration();
-        auto const* const leader = c ? c->find(pump_.raft()->leader()) : nullptr;
-        auto& own = identity_.announced();
-        if (leader ? own.leader == leader->who.id && own.leader_address == leader->address
-                   : !own.leader)
-            return;
-        own.leader = leader ? leader->who.id : node_id{};
-        own.leader_address = leader ? leader->address : "";
-        introduce();
+        if (pilot_ && network_.is_open()) pilot_->announce_leader(*pilot_);
     }
     /// Stops the node for the failure that the pump keeps.
     void stop_for_failure() {
@@ -427,7 +373,7 @@ public:
     void on_timer() {
         if (waiting_.is_due(pump_.now())) tell_waiting();
         if (life_.at() == stage::meeting) meet();
-        if (pilot_ && pilot_->op && pilot_->due <= pump_.now()) tick();
+        if (pilot_ && pilot_->op && pilot_->due <= pump_.now()) pilot_->tick(*pilot_);
     }
 
     void release_memory() {
@@ -437,84 +383,15 @@ public:
     /// The execution context is gone: destroys all handlers uncalled.
     void drop() {
         calls_.drop();
-        pilot_.reset();
+        if (pilot_) pilot_->op = {};
     }
 
 private:
+    friend pilot_support<Policies>;
     static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
 
-    /// What this node does for its autopilot.
-    struct pilot_state {
-        tick_operation op{};
-        instant due{};  ///< when `op` completes
-        duration stable_after{};
-        instant next_redial{};
-        driver::admissions admissions{};
-        declining_stores declining{};
-        std::vector<node_id> down{};  ///< for the next tick
-    };
-
-    [[gnu::cold]] void tick() {
-        if (looks_for_cluster()) pilot_->admissions.ask(network_, options_.id);
-        else if (says_.board().now().is_leader())
-            pilot_->admissions.ask_outsiders(network_, says_.board().now().members);
-        auto const now = pump_.now();
-        autopilot_tick t{now};
-        for (first_member const& m : pilot_->admissions.listed()) t.listed.push_back(m.id);
-        t.applicants = pilot_->admissions.applicants_since(now - pilot_->stable_after);
-        if (runs() && pilot_->next_redial <= now) redial_stale_connections(t.applicants);
-        t.declining = pilot_->declining.all();
-        t.down.swap(pilot_->down);
-        for (auto const& m : says_.board().now().members)
-            if (std::ranges::find(t.down, m.who.id) != t.down.end() && !network_.store_of(m.who.id))
-                pilot_->down.push_back(m.who.id);
-        if (has_list() && !search_->former_configuration().empty()) {
-            t.former_configuration = search_->former_configuration();
-            t.listed_system = search_->listed_system;
-        }
-        complete(pilot_->op, error_code{}, std::move(t));
-        if (has_list()) search_->next_round();
-        if (is_asking()) found_or_wait();
-    }
-    /// A hung process keeps its connections, even when its name has moved to a new server.
-    [[gnu::cold]] void redial_stale_connections(std::vector<applicant> const& applicants) {
-        auto const& raft = *pump_.raft();
-        for (auto const& m : says_.board().now().members) {
-            auto const reached = network_.store_of(m.who.id);
-            if (!reached || m.who.id == raft.leader().id) continue;
-            auto const keeps_asking = [&](applicant const& a) {
-                return a.who.id == m.who.id &&
-                       a.first_asked + pilot_->stable_after / 2 <= a.last_asked;
-            };
-            // A follower learns of the new server when that becomes the member.
-            auto const seen = raft.progress_of(m.who);
-            bool const is_stale = *reached != m.who.store
-                                      ? !seen
-                                      : seen && seen->reachable == reachability::no &&
-                                            std::ranges::any_of(applicants, keeps_asking);
-            if (is_stale) network_.redial(m.who.id);
-        }
-        pilot_->next_redial = pump_.now() + pilot_->stable_after;
-    }
     void end_tick(error_code const& why) {
         if (pilot_ && pilot_->op) complete_with_error(pilot_->op, why);
-    }
-    bool looks_for_cluster() const {
-        if (!pilot_ || !is_open() || !network_.is_open()) return false;
-        if (!pump_.raft()) return is_asking();
-        auto const& raft = *pump_.raft();
-        return !raft.leader() || !raft.configuration() || raft.is_removed();
-    }
-    /// Whether this node would bootstrap in an automatic start, but has met a cluster.
-    bool has_yielded() const {
-        return life_.at() == stage::unnamed &&
-               identity_.bootstrapping().plan().founder() == options_.id;
-    }
-    [[gnu::cold]] void on_question(peer_identity& peer) {
-        if (!pilot_ || !screen(peer, true)) return;
-        pilot_->admissions.on_question(peer, pump_.now());
-        if (is_asking() && peer.cluster) search_->restored->on_caller(peer, pump_.now());
-        if (life_.at() == stage::meeting && (peer.cluster || waits_with_data(peer))) meet(&peer);
     }
     void on_connected(peer_identity const& peer) {
         says_.tell(events::peer_met{peer});
@@ -562,105 +439,10 @@ private:
         return false;
     }
 
-    // ---- which cluster a server with a list belongs to
-
-    bool has_list() const { return !is_hosted && search_; }
-    [[gnu::cold]] void take_list(bootstrap_plan<quorum> const& plan) {
-        pilot_.get_or_make().admissions.list(plan.members);
-        if (is_hosted) return;
-        auto& search = search_.get_or_make();
-        search.choice.begin(plan.members, options_.id);
-        search.job.may_ask = 1 < plan.members.size() || !plan.find(options_.id);
-        writer system;
-        quorums::encode_quorum(system, plan.quorum);
-        search.listed_system = string_of(system.view());
-    }
-    /// Learns from a handshake, and removes a leader from it that this node must not ask. False if
-    /// the peer and this node are not meant for one cluster (rule: servers-join-their-own-list).
-    [[gnu::cold]] bool screen(peer_identity& peer, bool only_asked = false) {
-        if (is_hosted) return true;
-        auto const cluster = identity_.cluster();
-        if (!has_list()) return !cluster || !pilot_->declining.note(peer, cluster, {});
-        auto& choice = search_->choice;
-        auto const before = encoded(choice.own());
-        bool counts = true;
-        if (cluster) {
-            if (peer.cluster == cluster)
-                search_->learn_origin(cluster, affiliation_of(peer).origin);
-            counts = !pilot_->declining.note(peer, cluster, choice.own());
-        } else {
-            auto const found = choice.meet(peer, only_asked);
-            if (found != kinship::own) tell(choice.take_warning(peer));
-            if (peer.cluster != choice.own().sought) peer.announced.leader_address.clear();
-            counts = found != kinship::foreign;
-        }
-        if (encoded(choice.own()) != before) introduce();
-        return counts;
-    }
+    bool has_list() const { return !is_hosted && has_list_; }
     [[gnu::cold]] void bind_network() {
-        auto const cluster = identity_.cluster();
-        network_.bind_cluster(cluster);
-        if (!has_list()) return;
-        if (cluster == search_->choice.own().sought)
-            search_->learn_origin(cluster, search_->choice.sought_origin());
-        for (auto const& peer : search_->take_deferred())
-            if (peer.cluster == cluster) on_connected(peer);
-    }
-
-    // ---- a restored server (rule: restored-servers-ask-first)
-
-    /// Blocks. False if the opening ends here: it has failed, or the node must ask first.
-    template <class Record>
-    [[gnu::cold]] bool read_origin(disk_answer& a, [[maybe_unused]] Record& types) {
-        auto& job = search_->job;
-        job.found = offline_data::none;
-        if (job.reopens) return true;
-        if constexpr (requires { types.restore_file(); })
-            a.unusable = guarded("the file policy", [&] {
-                return job.record.read(types.restore_file(), a.log.identity.store);
-            });
-        if (a.unusable) return false;
-        if (job.may_ask)
-            job.found = offline_data_of(a.log, job.record,
-                                        is_unstarted<quorum>(a.log, Policies::terms::name));
-        return job.found == offline_data::none;
-    }
-    [[gnu::cold]] void begin_asking(recovered_log const& log) {
-        auto const& listed = pilot_->admissions.listed();
-        identity_.read_restored(log);
-        search_->restored_cluster = log.identity.cluster;
-        search_->restored.get_or_make(search_->job.found, search_->choice.own().origin, listed,
-                                      options_.id, pump_.now(), patience());
-        advance(event::opened_to_ask);
-        // Only a connection, and no question, shows that a server is down.
-        for (first_member const& m : listed)
-            if (m.id != options_.id && !pump_.bad()) network_.dial(m.id, m.address);
-    }
-    [[gnu::cold]] void found_or_wait() {
-        auto const obstacle = search_->restored->obstacle(pump_.now());
-        if (obstacle.empty()) {
-            identity_.join(search_->restored_cluster);
-            return advance(event::may_found);
-        }
-        // Not every transport dials again by itself.
-        for (first_member const& m : pilot_->admissions.listed())
-            if (search_->restored->is_down(m.id, pump_.now())) network_.redial(m.id);
-        auto text = "this server does not serve its restored data, because " + obstacle;
-        if (search_->is_news(text)) tell(std::move(text));
-        else says_.board().set(&node_status::text, std::move(text));
-    }
-    /// The binding comes last, so the restored configuration never counts in the other cluster.
-    [[gnu::cold]] void discard_log() {
-        inform("joining a cluster that was restored from the same backup");
-        disk_.store().reset_to(log_base{});
-        disk_.store().save_joined(log_index{});
-        disk_.bind_cluster(identity_.cluster());
-    }
-    [[gnu::cold]] void reopen_store() {
-        search_->restored.reset();
-        search_->job.reopens = true;
-        bind_network();
-        open_store();
+        network_.bind_cluster(identity_.cluster());
+        if (has_list()) pilot_->on_bound(*pilot_);
     }
 
     // ---- data that the machine has before the log (rule: initial-states-agree)
@@ -734,12 +516,8 @@ private:
         switch (a) {
             case action::nothing: return;
             case action::open_store: return open_store();
-            case action::discard_log:
-                if constexpr (!is_hosted) discard_log();
-                return;
-            case action::reopen_store:
-                if constexpr (!is_hosted) reopen_store();
-                return;
+            case action::discard_log: return pilot_->discard_log(*pilot_);
+            case action::reopen_store: return pilot_->reopen_store(*pilot_);
             case action::resume: introduce(); return inform(identity_.take_report().text);
             case action::bind_store:
                 // A host may restart a member as a bootstrapping node during this sync. That node
@@ -802,7 +580,7 @@ private:
     local_identity introduction() const {
         auto self = identity_.introduce(pump_.raft(), machine_.traits());
         self.cluster_name = options_.cluster_name;
-        if (has_list()) self.affiliation = encoded(search_->choice.own());
+        if (has_list()) self.affiliation = pilot_->affiliation(*pilot_);
         return self;
     }
     void introduce() { network_.introduce(introduction()); }
@@ -844,11 +622,7 @@ private:
         says_.notice(std::move(text));
     }
     [[gnu::cold]] std::string whom_it_waits_for() const {
-        bool const is_automatic = pilot_ && !pilot_->admissions.listed().empty();
-        if (is_automatic && life_.at() < stage::running)
-            return codecs::concat({options_.import_from ? "is new, and " : "is empty, and ",
-                                   pilot_->admissions.waiting_text(options_.id, has_yielded(),
-                                                                   bool{options_.import_from})});
+        if (has_list_ && life_.at() < stage::running) return pilot_->waiting_text(*pilot_);
         if (life_.at() == stage::unnamed)
             return codecs::concat({"is waiting at ", identity_.address(),
                                    " to be added to a cluster: run `quoratectl add ",
@@ -907,14 +681,14 @@ private:
     admin_calls<Policies, pump_type, network_type>& admin_;
     snapshots<Policies, network_type>& snapshots_;
     lifecycle life_;
+    bool has_list_ = false;  ///< the start is automatic; only then may the disk use `pilot_`
     identity<rules_of<Policies>> identity_;
     call_waiters calls_;
     command_preview preview_;                 ///< belongs to the disk while the store opens
     core::on_demand<failure> scan_failure_;   ///< from `check_store`
     core::on_demand<initial_state> initial_;  ///< from the opening until the log has an entry
     waiting_news waiting_;
-    core::on_demand<pilot_state> pilot_;
-    core::on_demand<cluster_search> search_;  ///< from an automatic start on
+    std::unique_ptr<pilot_hooks<Policies>, typename pilot_hooks<Policies>::deleter> pilot_;
 };
 
 }  // namespace quorate::inline v1::driver

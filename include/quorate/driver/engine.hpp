@@ -20,6 +20,7 @@
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/network.hpp>
+#include <quorate/driver/pilot_support.hpp>
 #include <quorate/driver/replica.hpp>
 #include <quorate/driver/sync_signal.hpp>
 #include <quorate/driver/waiters/proposals.hpp>
@@ -447,6 +448,7 @@ QUORATE_OF_ENGINE void engine<Policies>::ask(requests::announce r) {
 }
 template <class Policies>
 QUORATE_OF_ENGINE void engine<Policies>::ask(requests::tick r) {
+    r.deliver = &pilot_support<Policies>::deliver;
     running(*this).ask(std::move(r));
 }
 template <class Policies>

@@ -288,8 +288,6 @@ private:
     using observer_type = typename Policies::observer;
     using network_type = network_of<Policies>;
     using pump_type = pump<Policies, network_type>;
-    using record_type = decltype(make_type_record<Policies>(std::declval<node_options<Policies>&>(),
-                                                            std::declval<machine_traits const&>()));
     /// What the job of the disk lane is doing.
     enum class disk_use : std::uint8_t { none, log, types, origin, space };
     static constexpr bool measures_disk = log_stores::measuring_log<store_type>;
@@ -676,7 +674,8 @@ private:
     store_lane<store_type> disk_;
     announcer<observer_type> says_;
     machine_lane<Policies> machine_;
-    record_type types_;  ///< reads the options of snapshots, before `snapshots_` takes them
+    type_record_of<Policies>
+        types_;  ///< reads the options of snapshots, before `snapshots_` takes them
     waiters<Policies, network_type> waiters_;
     pump_type pump_;
     admin_calls<Policies, pump_type, network_type> admin_;

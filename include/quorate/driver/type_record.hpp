@@ -14,6 +14,7 @@
 #include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/fwd.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/shared_bytes.hpp>
@@ -352,6 +353,9 @@ auto make_type_record([[maybe_unused]] Options const& o,
         return type_record_in(o.store, o.snapshots.files, machine);
     else return no_type_record{};
 }
+template <class Policies>
+using type_record_of = decltype(make_type_record<Policies>(
+    std::declval<node_options<Policies> const&>(), std::declval<machine_traits const&>()));
 
 }  // namespace quorate::inline v1::driver
 

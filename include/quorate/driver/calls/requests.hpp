@@ -185,6 +185,8 @@ struct tick {
     std::vector<node_id> steady{};  ///< only these members may take the leadership by priority
     tick_operation op{};
     std::uint64_t id = 0;
+    /// Handles this request. The engine sets it, so that only a program that asks compiles it.
+    void (*deliver)(void* conductor, tick&) = nullptr;
 };
 /// Ends the wait of an operation.
 struct cancel {
