@@ -55,10 +55,11 @@ loss_effect effect_of_loss(Rule const& rule, voter_facts const& v, slot_set lost
     auto const servers = v.any() - v.witnesses;
     auto holders = v.newest.value_or(v.committing & servers);
     if (holders.empty()) holders = servers;
-    auto const helpers = exposed ? v.any() & v.witnesses : slot_set{};
+    auto const helpers = exposed ? v.witnesses : slot_set{};
     // The holders have the earlier writes, but the last one may have reached only a commit quorum.
+    // A silent voter may have returned just in time to be part of it.
     bool const loses = !(holders & lost).empty() &&
-                       ((holders - lost).empty() || rule.commits((servers & lost) | helpers));
+                       ((holders - lost).empty() || rule.commits((lost - v.witnesses) | helpers));
     // A witness votes for no server that lacks its newest entry (rule: witness-keeps-positions).
     return {
         !rule.commits(v.committing - lost) || !rule.elects(v.electing - lost) || (exposed && loses),
@@ -92,7 +93,7 @@ failure_margin margin_of(Rule const& rule, voter_facts const& v,
     auto rest = v.any();
     auto const add = [&](slot_set unit) {
         if ((unit & rest).empty()) return;
-        units[count++] = unit & v.any();
+        units[count++] = unit;
         rest = rest - unit;
     };
     for (slot_set const zone : zones) add(zone);
@@ -106,7 +107,7 @@ failure_margin margin_of(Rule const& rule, voter_facts const& v,
         if (more == 0) {
             if (margin.tries == tries_max) return false;
             ++margin.tries;
-            if (harms(lost)) margin.fatal = lost;
+            if (harms(lost)) margin.fatal = lost & v.any();
             return margin.fatal.empty();
         }
         for (auto at = from; at + more <= count; ++at)
@@ -117,7 +118,7 @@ failure_margin margin_of(Rule const& rule, voter_facts const& v,
            survives(survives, {}, 0, margin.survived + 1))
         ++margin.survived;
     for (std::size_t at = 0; margin.survived == 0 && at < count; ++at)
-        if (harms(units[at])) margin.indispensable = margin.indispensable | units[at];
+        if (harms(units[at])) margin.indispensable = margin.indispensable | (units[at] & v.any());
     return margin;
 }
 

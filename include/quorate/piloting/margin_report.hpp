@@ -35,12 +35,11 @@ inline void report_margin(situation const& s, autopilot_status& status) {
         return static_cast<std::uint32_t>(
             margin_of(rule, facts, which, {}, failures_counted(voters.size())).survived);
     };
-    status.failures_survived = s.is_stalled ? 0 : survived(&loss_effect::stops_writes);
+    status.failures_survived = survived(&loss_effect::stops_writes);
     status.disk_losses_survived = survived(&loss_effect::loses_writes);
     for (auto const& zone : zones_of(s)) {
         auto const effect = effect_of_loss(rule, facts, seats_in(voters, zone));
-        (effect.stops_writes || s.is_stalled ? status.zones_needed : status.zones_survived)
-            .push_back(zone);
+        (effect.stops_writes ? status.zones_needed : status.zones_survived).push_back(zone);
         if (effect.loses_writes) status.zones_with_only_copy->push_back(zone);
     }
 }
@@ -63,7 +62,7 @@ inline std::string why_margin_is_unused(situation const& s, autopilot_status con
         working.servers.push_back(each);
         has_idle_zone = has_idle_zone || (!each.zone.empty() && seats_in(seats, each.zone).empty());
     }
-    if (seats.empty() || s.is_exposed || s.is_stalled || servers < 3 || with_data < 2) return "";
+    if (seats.empty() || s.is_exposed || servers < 3 || with_data < 2) return "";
     if (seats.size() < servers && status.failures_survived == 0)
         return "the cluster survives no failure, and the autopilot adds no voters; give spares "
                "votes with `quoratectl promote` or `system`";

@@ -47,10 +47,6 @@ public:
                     changing_for_,
                     seen.is_exposed,
                     seen.deciding};
-        bool const commits = std::exchange(commit_, seen.status.commit) != seen.status.commit;
-        stalled_for_ =
-            commits || seen.status.last_index <= commit_ ? duration{} : stalled_for_ + passed;
-        s.is_stalled = o.stable_after / 2 < stalled_for_;
         for (member_report const& m : seen.members) s.servers.push_back(judge(m, seen, o, passed));
         for (driver::applicant const& a : seen.tick.applicants) {
             auto const* const member = s.member(a.who.id);
@@ -99,7 +95,7 @@ private:
         server_health health = server_health::catching_up;
         duration since{};
         failure_timer timer{};
-        log_index goal{};  ///< the commit index when it last reached its goal
+        log_index goal{};  ///< it must store the log up to here in time
         duration chasing_for{};
         bool kept_up = false;        ///< it reached its last goal in time
         std::uint64_t progress = 0;  ///< changes when it stores entries or snapshot chunks
@@ -126,7 +122,7 @@ private:
             t = {.store = who.store, .timer = {t.timer.failed_for}, .goal = seen.status.commit};
             passed = {};
         }
-        follow_log(t, m, seen.status, o, passed);
+        follow_log(t, m, seen, o, passed);
         auto health = health_of(t, m, o);
         // A quick restart is over before the heartbeats are missed (rule: half-dead-is-dead).
         if (health != server_health::new_disk &&
@@ -162,14 +158,17 @@ private:
             if (vote.holder == who.id) s.lent_vote = vote;
         return s;
     }
-    static void follow_log(track& t, member_report const& m, node_status const& leader,
+    static void follow_log(track& t, member_report const& m, observation const& seen,
                            autopilot_options const& o, duration passed) {
+        auto const& leader = seen.status;
         t.chasing_for += passed;
         bool const is_in_time = t.chasing_for <= o.stable_after / 2;
         bool const has_reached = t.goal <= m.match;
         t.kept_up = is_in_time && (has_reached || t.kept_up);
         if (has_reached) {
-            t.goal = leader.commit;
+            // A stalled voter that the quorum needs has all that is committed, so the goal is the
+            // end of the log.
+            t.goal = m.witness && !seen.is_exposed ? leader.commit : leader.last_index;
             t.chasing_for = {};
         }
         auto progress = m.match.value;
@@ -201,8 +200,6 @@ private:
     log_id configuration_;
     duration quiet_for_{};
     duration changing_for_{};
-    log_index commit_;
-    duration stalled_for_{};
 };
 
 }  // namespace quorate::inline v1::piloting

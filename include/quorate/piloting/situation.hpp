@@ -100,9 +100,6 @@ struct situation {
     // Set only until the voters have returned after a restore.
     voter_set listed_voters{};
     voter_set former_voters{};  ///< of the backup
-    /// Entries have waited for half of `stable_after` without any commit. A voter whose disk has
-    /// stalled then seems to work, because it has all that is committed.
-    bool is_stalled = false;
 
     /// Null if the ID is no member's.
     server const* member(node_id id) const {

@@ -61,6 +61,12 @@ BOOST_AUTO_TEST_CASE(two_witnesses_can_commit_the_next_write_with_one_of_two_cur
     BOOST_TEST(effect(five, facts, "4") == "goes on");
 }
 
+BOOST_AUTO_TEST_CASE(a_silent_voter_may_return_and_help_to_commit_the_next_write) {
+    BOOST_TEST(effect(five, {nodes("124"), nodes("124"), nodes("45")}, "1") == "stops, loses");
+    BOOST_TEST(effect(three, {nodes("13"), nodes("13")}, "12") == "stops, loses");
+    BOOST_TEST(effect(three, {nodes("13"), nodes("13")}, "1") == "stops");
+}
+
 BOOST_AUTO_TEST_CASE(copies_are_counted_in_disks_and_in_zones) {
     auto const regions = threshold_tree::of("2 of (2 of (1,2,3), 1 of (4,5))");
     auto const all = nodes("12345");

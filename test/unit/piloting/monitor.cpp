@@ -26,6 +26,7 @@ struct watched : observed_cluster {
     /// The leader commits ten entries, which all members but this one store.
     void write_without(std::uint64_t id) {
         status.commit.value += 10;
+        status.last_index = status.commit;
         for (auto& m : report.members)
             if (m.what.who.id.value != id) m.match = status.commit;
         look();
@@ -107,6 +108,16 @@ BOOST_FIXTURE_TEST_CASE(a_member_that_lags_catches_up_while_it_makes_progress, w
     }
     BOOST_TEST((health(3) == "catching_up" && at(3).failed_for == 0s));
     pass(10s);
+    BOOST_TEST(health(3) == "cannot_store");
+}
+
+BOOST_FIXTURE_TEST_CASE(a_stalled_voter_is_noticed_although_it_prevents_all_commits, watched) {
+    stop(2);
+    member(1).match = status.last_index = {status.commit.value + 1};
+    pass(7s);
+    BOOST_TEST(health(1) == "working");
+    BOOST_TEST(health(3) == "catching_up");
+    pass(5s);
     BOOST_TEST(health(3) == "cannot_store");
 }
 

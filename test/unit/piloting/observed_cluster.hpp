@@ -35,7 +35,7 @@ struct observed_cluster {
     observed_cluster(std::string_view system, std::vector<server> const& servers) {
         status.id = {1};
         status.term = {1};
-        status.commit = {10};
+        status.commit = status.last_index = {10};
         status.level = 1 | quorate::levels::with_zones;
         configuration c{{quorum::of(system), {}}, {}};
         for (server const& s : servers) {

@@ -139,10 +139,10 @@ private:
     bool survives(seating const& all, slot_set failed) const {
         auto const up = working(all);
         auto const witnesses =
-            up & quorate::piloting::seats_where(all, [](server const& s) { return s.witness; });
+            quorate::piloting::seats_where(all, [](server const& s) { return s.witness; });
         bool const is_exposed = !quorum_.commits(up - witnesses);
-        return has_quorum(up - failed) &&
-               !(is_exposed && quorum_.commits((up & failed) | witnesses));
+        return has_quorum(up - failed) && !(is_exposed && !((up & failed) - witnesses).empty() &&
+                                            quorum_.commits(failed | witnesses));
     }
     int failures_survived(seating const& all) const {
         int most = working(all).size();

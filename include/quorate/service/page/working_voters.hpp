@@ -15,6 +15,9 @@
 #include <quorate/types.hpp>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Collects the facts for membership/failure_margin.hpp from a view. Pure. Sets are of
 /// slots of `quorum_view::voters`, unless a function says otherwise.
 namespace quorate::inline v1::service {
@@ -55,7 +58,7 @@ inline slot_set newest_holders(cluster_view const& view) {
 
 /// An autopilot has watched the member for longer, so it also knows of a slow or stalled disk.
 inline bool is_lagging(member_view const& m, cluster_view const& view) {
-    if (view.autopilot && !m.repairs && m.match < view.commit)
+    if (view.autopilot && !m.repairs && m.match < std::max(view.commit, view.last.index))
         for (auto const& s : view.autopilot->servers)
             if (s.id == m.id && s.role == server_role::voter)
                 return s.health != server_health::working;
@@ -162,5 +165,7 @@ inline slot_set dispensable_voters(cluster_view const& view) {
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif
