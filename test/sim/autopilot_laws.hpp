@@ -63,11 +63,12 @@ struct survival {
 inline survival survival_of(sim::decision_rule const& rule, stores const& working,
                             electorate const& zones) {
     auto const up = rule.those([&](member_id m) { return contains(working, m); });
-    auto const witnesses = up - rule.those(sim::is_server);
+    auto const witnesses = slot_set::first(rule.members.size()) - rule.those(sim::is_server);
     bool const is_exposed = !rule.commit_table[up - witnesses];
     auto const survives = [&](slot_set failed) {
         return rule.commit_table[up - failed] && rule.elect_table[up - failed] &&
-               !(is_exposed && rule.commit_table[(up & failed) | witnesses]);
+               !(is_exposed && !((up & failed) - witnesses).empty() &&
+                 rule.commit_table[failed | witnesses]);
     };
     survival s{survives({}) ? up.size() : -1, {}};
     for (auto bits = up.bits(); bits != 0; bits = (bits - 1) & up.bits())
@@ -99,14 +100,16 @@ struct zone_spread {
                std::min(other.with_witnesses, most) <= with_witnesses;
     }
 };
-inline zone_spread spread_of(sim::decision_rule const& rule, electorate const& zones) {
+/// The members `anywhere` may be in any zone.
+inline zone_spread spread_of(sim::decision_rule const& rule, electorate const& zones,
+                             slot_set anywhere = {}) {
     auto const witnesses = slot_set::first(rule.members.size()) - rule.those(sim::is_server);
     std::map<std::string, slot_set> sites;
     for (std::size_t slot = 0; slot < rule.members.size(); ++slot)
         if (!witnesses.contains(slot)) sites[site_of(zones, rule.members[slot])].insert(slot);
     zone_spread s;
     for (std::uint64_t bits = 1; bits >> sites.size() == 0; ++bits) {
-        slot_set there;
+        slot_set there = anywhere - witnesses;
         for (std::size_t i = 0; auto const& site : sites)
             if (slot_set{bits}.contains(i++)) there = there | site.second;
         auto const count = std::popcount(bits);
@@ -136,6 +139,9 @@ inline bool is_as_strong(electorate const& now, electorate const& chosen, stores
         if (sim::is_server(m) && chosen.placement_of(m.id).zone.empty()) knows_zones = false;
     }
     auto const rule = rule_of(now);
+    // A dead voter is a fault that has not ended. `better_seating` says whether to replace it.
+    if (!std::ranges::all_of(rule.voters, [&](member_id m) { return contains(working, m); }))
+        return true;
     auto const before = survival_of(old, old.members, chosen);
     auto const after = survival_of(rule, working, now);
     if (!knows_zones) return before.failures <= after.failures;
@@ -290,17 +296,17 @@ private:
     /// Only the dead voters of a majority must be replaced at the cost of a zone with a copy.
     bool keeps_copies() const {
         bool moves_working = false;
-        bool hides_zone = false;
+        slot_set anywhere;
         auto const has_zone = [&](member_id m) {
             return !electorate_.placement_of(m.id).zone.empty();
         };
         for (std::size_t seat = 0; seat < members_.size(); ++seat) {
             if (!is_seat(seat) || rule_.members[seat] == members_[seat]) continue;
             moves_working = moves_working || works(members_[seat]);
-            hides_zone = hides_zone || (has_zone(members_[seat]) && !has_zone(rule_.members[seat]));
+            if (has_zone(members_[seat]) && !has_zone(rule_.members[seat])) anywhere.insert(seat);
         }
         return (is_majority_ && !moves_working) ||
-               (!hides_zone && spread_of(rule_, electorate_).covers(spread_, 64));
+               spread_of(rule_, electorate_, anywhere).covers(spread_, 64);
     }
     std::string moves() const {
         std::string text;

@@ -130,7 +130,7 @@ public:
     void recover() {
         note("the faults end");
         for (auto const n : nodes_in(own())) free_disk(n);
-        c.calm();
+        calm();
         start_all();
         auto const paused_for = c.paused_until() - now();
         run_for(std::max<duration>(paused_for, seconds{3}) + detection);
@@ -426,7 +426,8 @@ private:
             if (servers.remove_after != duration{} && is_spare(e, m.who) && !is_intact(m.who))
                 return concat({"the silent spare ", m.who.id.value, " is not removed"});
         for (auto const n : nodes_in(neighbors))
-            if (!is_ready(n)) return concat({"node ", n, " of the second cluster is not ready"});
+            if (!is_ready(n) && !is_removed_neighbor(n))
+                return concat({"node ", n, " of the second cluster is not ready"});
         if (!is_as_strong(e, last.chosen, working))
             return "the cluster survives less than " + text_of(last.chosen);
         auto const better = better_seating{e, working, servers.listed}.find();
