@@ -164,6 +164,7 @@ private:
         if (h.is_admitted) h.record = known->second;
         h.is_low = c.facts.is_low;
         h.is_full = c.facts.is_full;
+        h.lacks_memory = c.facts.lacks_memory;
         h.is_extended = c.facts.is_extended;
         auto& timers = times_[id].failures;
         timers.observe(c, o, start_.times.silence());
@@ -178,9 +179,14 @@ private:
                 seen_.forget_replicas(id);
             auto now = condition_of(id, c);
             all_.hosts[id].failed_for = times_[id].failures.failed_for(now_);
+            work_.on_disk(id, c.facts.disk);
             host_condition& held = all_.hosts[id];
             // A busy host is low on space again before each compaction.
             if (std::exchange(held.is_low, now.is_low) != now.is_low) work_.examine_all_later();
+            if (std::exchange(held.is_long_low, now.is_long_low) != now.is_long_low)
+                work_.examine_all_later();
+            if (std::exchange(held.lacks_memory, now.lacks_memory) != now.lacks_memory)
+                work_.examine_all_later();
             // If each crash required a whole pass, the figures could stay incomplete for ever.
             if (now.is_unstable && held.is_unstable &&
                 std::exchange(held.health, now.health) != now.health)

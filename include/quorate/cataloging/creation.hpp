@@ -32,7 +32,7 @@ struct host_supply {
         for (auto const& [id, h] : s.hosts) {
             if (!h.is_active()) continue;
             ++(h.witness() ? witnesses : servers);
-            if (h.is_lost() && !h.witness()) ++lost_servers;
+            if ((h.is_lost() || h.is_long_full) && !h.witness()) ++lost_servers;
             if (!h.is_lost() && h.witness() && h.replicas + h.catalogs != 0) ++used_witnesses;
         }
         witnesses = std::max(witness_seats(wanted, servers, witnesses),
@@ -45,6 +45,14 @@ struct host_supply {
     std::size_t servers = 0;
     std::size_t witnesses = 0;
 };
+
+/// Among hosts that are equally safe, those without room at this moment come last.
+inline hosting::candidate candidate_for(group_view const& g, node_id id, host_view const& h) {
+    auto c = h.as_candidate(id);
+    c.missing_bytes = g.missing_on(id, h.incoming);
+    if (c.missing_bytes == 0 && !g.is_catalog() && h.refuses_any_size()) c.missing_bytes = 1;
+    return c;
+}
 
 /// Appends up to `count` voters on active hosts for which `fits(node_id, host_view const&)` holds.
 /// Returns how many are still missing.
@@ -60,7 +68,7 @@ std::size_t add_seats(group_view const& g, std::vector<seat>& seats, std::size_t
         if (each.second.is_active() &&
             std::ranges::none_of(seats, [&](seat const& s) { return s.who.id == each.first; }) &&
             fits(each.first, each.second))
-            free.push_back(each.second.as_candidate(each.first));
+            free.push_back(candidate_for(g, each.first, each.second));
     for (auto const id : g.avoided)
         if (count < free.size()) std::erase_if(free, [&](auto const& c) { return c.id == id; });
     auto const chosen = hosting::choose_hosts(g.group, std::move(free), count, std::move(taken));
@@ -73,15 +81,15 @@ std::size_t add_seats(group_view const& g, std::vector<seat>& seats, std::size_t
 inline void prefer_least_used(situation const& all, std::vector<seat>& seats) {
     auto const best = std::ranges::min_element(seats, {}, [&](seat const& s) {
         auto const& h = all.host(s.who.id);
-        return std::tuple{!s.votes || s.witness, !h.responds() || h.is_lost(), !h.is_active(),
-                          h.preferred};
+        return std::tuple{!s.votes || s.witness, !h.responds() || h.is_lost(), h.is_full,
+                          !h.is_active(), h.preferred};
     });
     for (auto& s : seats) s.priority = &s == &*best;
 }
 
 /// The members of a new group; empty if too few hosts have room. Hosts that have made an empty
-/// replica come first, so a new leader continues the attempt of the last one. Silent hosts fill
-/// the seats that are left, and lost hosts come last.
+/// replica come first, so a new leader continues the attempt of the last one. Silent and then
+/// full hosts fill the seats that are left, and lost hosts come last.
 inline std::vector<seat> first_seats(group_view const& g) {
     std::vector<seat> seats;
     for (auto const& [id, priority] : g.record->hosts)
@@ -97,15 +105,16 @@ inline std::vector<seat> first_seats(group_view const& g) {
         };
         for (bool const is_lost : {false, true}) {
             add(is_lost, [&](node_id id, auto const&) { return g.empty_on(id); });
-            add(is_lost, [&](node_id id, auto const& h) { return h.responds() && g.has_room(id); });
+            add(is_lost, [&](node_id id, auto const& h) { return h.responds() && g.has_slot(id); });
             add(is_lost, [&](node_id, auto const& h) { return !h.responds(); });
+            add(is_lost, [&](node_id, auto const& h) { return h.is_full; });
         }
         if (left != 0) return {};
     }
     return seats;
 }
 
-/// A UUID that no replica has, for a seat whose host was down when the group was created.
+/// A UUID that no replica has, for a seat whose host was down or full when the group was created.
 inline incarnation placeholder_of(seat const& s) {
     return {s.witness ? witness_mark : 1, s.who.id.value};
 }
@@ -131,18 +140,21 @@ inline failure make_first_entry(situation const& all, cluster_id uuid,
 /// The next step of a group that is being created (rule: live-before-the-first-entry).
 inline step create(group_view const& g) {
     auto seats = first_seats(g);
-    if (seats.empty())
+    auto const responds = [&](seat const& s) { return g.all.host(s.who.id).responds(); };
+    auto const takes_part = [&](seat const& s) {
+        return responds(s) && (!g.all.host(s.who.id).is_full || g.has_slot(s.who.id));
+    };
+    if (!seats.empty() && !g.decides(seats, g.record->quorum, responds))
+        return {step_kind::obstacle, {}, "too many of its hosts are silent; start them"};
+    if (seats.empty() || !g.decides(seats, g.record->quorum, takes_part))
         return {step_kind::obstacle,
                 {},
                 "too few active hosts have room for it; add a host, or raise the limits",
                 errc::host_full};
-    auto const responds = [&](seat const& s) { return g.all.host(s.who.id).responds(); };
-    if (!g.decides(seats, g.record->quorum, responds))
-        return {step_kind::obstacle, {}, "too many of its hosts are silent; start them"};
     auto next = step::local({}, {order_kind::prepare, g.group});
     for (auto& s : seats) {
         if (auto const* const r = g.empty_on(s.who.id)) s.who.store = r->store;
-        else if (responds(s)) next.hosts.push_back(s.who.id);
+        else if (takes_part(s)) next.hosts.push_back(s.who.id);
     }
     if (next.hosts.empty()) {
         if (std::ranges::none_of(seats, &seat::priority) && g.record->quorum.empty())

@@ -14,7 +14,7 @@
 
 namespace quorate::inline v1::cataloging {
 
-/// For how long one host has failed, or has been full (rule: half-dead-is-dead). Pure.
+/// For how long one host has failed, or has been low or full (rule: half-dead-is-dead). Pure.
 ///
 /// Only the next report shows whether a host has worked since the last one. A crash would otherwise
 /// count as work until the host is silent.
@@ -39,6 +39,8 @@ public:
             (is_unstable_ || (has_failed && was_failing && o.dead_after <= failure_.failed_for));
         full_.advance(passed, was_full_, !was_full_, o.stable_after);
         was_full_ = c.facts.is_full;
+        if (c.facts.disk->missing() == 0) low_since_.reset();
+        else if (!low_since_) low_since_ = c.heard_at;
     }
     /// Includes the time since the last report.
     duration failed_for(duration now) const {
@@ -58,6 +60,7 @@ public:
                     : host_health::silent;
         h.is_unstable = is_unstable_;
         h.is_long_full = was_full_ && o.dead_after <= full_.failed_for;
+        h.is_long_low = low_since_ && *low_since_ + o.stable_after <= c.heard_at;
     }
 
 private:
@@ -68,6 +71,7 @@ private:
     piloting::failure_timer failure_;
     piloting::failure_timer full_;
     std::optional<duration> heard_at_;
+    std::optional<duration> low_since_;
     std::uint64_t session_ = 0;
     bool is_unstable_ = false;
     bool was_full_ = false;

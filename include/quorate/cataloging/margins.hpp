@@ -87,16 +87,15 @@ template <class Predicate>
 bool may_elect(group_view const& g, Predicate is_up) {
     assert(g.guide);
     auto const& seats = g.guide->seats;
-    seat_rule const rule{g.all.quorums, *g.guide};
-    auto const up = seat_rule::select(seats, is_up);
-    return rule.commits(up) && std::ranges::any_of(seats, [&](seat const& candidate) {
-               auto const end = log_end_of(g, candidate);
-               auto const grants = [&](seat const& s) {
-                   return !end.index || log_end_of(g, s) <= end;
-               };
-               return !candidate.witness && is_up(candidate) &&
-                      rule.elects(up & seat_rule::select(seats, grants));
-           });
+    membership::voter_facts facts{seat_rule::select(seats, is_up), {}};
+    // These sets are nested, so their union is the votes for the server with the longest log.
+    for (auto const& candidate : seats) {
+        if (candidate.witness || !is_up(candidate)) continue;
+        auto const end = log_end_of(g, candidate);
+        auto const grants = [&](seat const& s) { return !end.index || log_end_of(g, s) <= end; };
+        facts.electing = facts.electing | (facts.committing & seat_rule::select(seats, grants));
+    }
+    return !membership::effect_of_loss(seat_rule{g.all.quorums, *g.guide}, facts, {}).stops_writes;
 }
 
 /// Whether a group cannot have a leader again, even if its silent hosts return.

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <quorate/cataloging/disk_facts.hpp>
 #include <quorate/cataloging/records.hpp>
 #include <quorate/cataloging/request.hpp>
 #include <quorate/cataloging/status.hpp>
@@ -183,6 +184,8 @@ struct host_facts {
     bool has_old_orders = false;    ///< a change that an earlier leader ordered is still running
     since<2, bool> is_extended{};   ///< it reads and writes `since` fields
     since<2, bool> is_returning{};  ///< it has restarted with its disk, and waits for `has_joined`
+    since<2, disk_facts> disk{};
+    since<2, bool> lacks_memory{};  ///< further replicas could take it to `live_bytes_max`
 };
 
 /// The answer to a poll. All that it says is durable.

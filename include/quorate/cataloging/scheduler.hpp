@@ -12,6 +12,8 @@
 #include <map>
 #include <optional>
 #include <quorate/cataloging/decision.hpp>
+#include <quorate/cataloging/drain_forecast.hpp>
+#include <quorate/cataloging/room_ledger.hpp>
 #include <quorate/cataloging/survey.hpp>
 #include <quorate/cataloging/tally.hpp>
 #include <quorate/membership/configuration_text.hpp>
@@ -55,10 +57,13 @@ public:
         : all_{all}, seen_{seen}, times_{times}, last_order_{last_order} {}
 
     tally const& sums() const { return sums_; }
+    drain_forecast const& forecast() const { return forecast_; }
+    room_ledger const& room() const { return room_; }
     /// The figures of the moves and deletions.
     catalog_counts counts() const {
         auto c = counts_;
         c.moving = moves_.size();
+        c.without_room = room_.without_room();
         return c;
     }
     /// What each membership change in flight does.
@@ -82,11 +87,38 @@ public:
         return running_ != 0 || std::ranges::any_of(queues_, [](auto& q) { return !q.empty(); });
     }
     /// Whether a step may follow without any news.
-    bool has_plans() const { return !timers_.empty() || wants_pass_ || cursor_; }
+    bool has_plans() const {
+        return !timers_.empty() || wants_pass_ || (cursor_ && !is_room_pass_) ||
+               room_.has_waiting();
+    }
+    /// Whether all steps that are possible have been taken. Later ones need news from the hosts.
+    bool is_exhausted() const {
+        return is_complete() && !is_working() && !has_plans() && !room_.awaits_reports();
+    }
 
-    void examine_all() { passes_due_ = cursor_ ? 2 : 1; }
+    /// Takes a host's last measurement. Each write changes it, so a pass follows only if a group or
+    /// a host lacks space, or if the room has grown enough to matter for balancing.
+    void on_disk(node_id id, disk_facts const& disk) {
+        auto const old = std::exchange(all_.hosts[id].disk, disk);
+        if (old == disk) return;
+        forecast_.invalidate();
+        has_new_room_ = true;
+        auto& least = least_room_[id];
+        least = std::min(least, disk.room());
+        bool const has_grown = least + disk.capacity / 64 < disk.room();
+        if (has_grown) least = disk.room();
+        if (has_grown || old.missing() != 0 || is_space_short()) wants_room_pass_ = true;
+    }
+    void examine_all() {
+        passes_due_ = cursor_ ? 2 : 1;
+        has_new_room_ = true;
+        forecast_.invalidate();
+    }
     /// For a change that only improvements depend on. Nothing waits for that pass.
-    void examine_all_later() { wants_pass_ = true; }
+    void examine_all_later() {
+        wants_pass_ = has_new_room_ = true;
+        forecast_.invalidate();
+    }
     void examine(group_range r) {
         if (groups_per_call < size_of(r)) return examine_all();
         for (auto n = r.first; n <= r.last; ++n) seen_.changed().insert({n});
@@ -95,13 +127,15 @@ public:
     /// Examines the groups that have changed or are due, and continues the pass over all groups.
     void advance(duration now) {
         now_ = now;
+        if (room_.release_measured(seen_) && is_space_short()) examine_all_later();
         auto& changed = seen_.changed();
         for (; !timers_.empty() && timers_.begin()->first <= now; timers_.erase(timers_.begin()))
             changed.insert(timers_.begin()->second);
         for (std::size_t i = 0; i < groups_per_call && !changed.empty(); ++i)
             examine(changed.extract(changed.begin()).value());
-        if (now < pass_at_ && (cursor_ || passes_due_ == 0)) return;
-        if (cursor_ || passes_due_ != 0 || std::exchange(wants_pass_, false)) continue_pass();
+        bool const is_due = pass_at_ <= now || (!cursor_ && passes_due_ != 0);
+        if (is_due && (cursor_ || begin_pass())) continue_pass();
+        if (knows_loads_) forecast_.advance(now, times_.election);
     }
     /// Starts the orders that the limits allow. Repairs go before improvements, and the weakest
     /// groups first.
@@ -111,10 +145,15 @@ public:
         };
         auto const start = [&](group_id g, step const& s) { start_order(g, s, out); };
         for (auto const kind : {step_kind::local, step_kind::repair})
-            if (queue(kind).erase({0, all_.catalog.group}) != 0)
+            if (queue(kind).erase({step_rank{}, all_.catalog.group}) != 0)
                 take(all_.catalog.group, kind, start);
         take_while(step_kind::local, start,
                    [&] { return running_ < moves_.size() + local_steps_max; });
+        // A pass may reach the weakest groups last, when others have taken the room.
+        if (may_move() &&
+            !(queue(step_kind::repair).empty() && queue(step_kind::improvement).empty()) &&
+            std::exchange(has_new_room_, false))
+            for (auto const group : room_.first_blocked(groups_per_call)) examine(group);
         take_while(step_kind::repair, start, may_move);
         if (is_complete() && queue(step_kind::repair).empty())
             take_while(step_kind::improvement, start, may_move);
@@ -172,18 +211,30 @@ private:
         std::vector<node_id> avoided{};
         std::uint32_t failures = 0;  ///< since it last needed no step
         std::uint32_t orders = 0;    ///< without an outcome
-        std::size_t rank = 0;        ///< its key in `queues_`
+        step_rank rank{};            ///< its key in `queues_` and `room_`
+        std::uint64_t bytes = 0;     ///< by the last report of a leader
+        drain_forecast::ticket ticket{};
     };
-    using step_queue = std::set<std::pair<std::size_t, group_id>>;
+    using step_queue = std::set<ranked_group>;
 
     /// Lower ranks go first. A repair's rank grows with the failures that its group survives. With
     /// the same number, a group that has lost a member goes before one that only grows or moves.
-    static std::size_t rank_of(group_view const& g, step const& s) {
-        if (s.kind != step_kind::repair || g.is_catalog()) return 0;
+    /// Then large groups go first, because small ones fit into the room that is left. A low host
+    /// first sheds the group whose size is nearest to what it lacks.
+    static step_rank rank_of(group_view const& g, step const& s) {
+        if (s.kind == step_kind::improvement) return {SIZE_MAX, 0};
+        if ((s.kind != step_kind::repair && s.missing_bytes == 0) || g.is_catalog()) return {};
         bool const is_whole = std::ranges::all_of(g.guide->seats, [&](seat const& member) {
             return g.health_of(member) == seat_health::working;
         });
-        return 2 * failures_survived(g) + (is_whole ? 1 : 0);
+        auto const lack = g.all.host(s.what.from).bytes_to_shed();
+        auto const best = lack != 0 ? lack : UINT64_MAX;
+        return {2 * failures_survived(g) + (is_whole ? 1 : 0),
+                std::max(best, g.bytes) - std::min(best, g.bytes)};
+    }
+    bool is_space_short() const {
+        return room_.has_blocked() ||
+               std::ranges::any_of(all_.hosts, [](auto const& h) { return h.second.may_shed(); });
     }
     step_queue& queue(step_kind kind) { return queues_.at(static_cast<std::size_t>(kind)); }
     std::string name_of(group_id g) const {
@@ -197,12 +248,17 @@ private:
     }
     void add_history(group_view& g, entry const& e) const {
         g.avoided = e.avoided;
+        if (g.guide && e.bytes != 0 && !g.leader) g.bytes = e.bytes;
         g.is_quiet = e.changed_at + all_.options.stable_after <= now_;
         g.is_long_stopped = e.stopped_at && *e.stopped_at + all_.options.dead_after <= now_;
         g.is_long_refused = e.failures != 0 && e.first_failed_at + all_.options.dead_after <= now_;
         g.may_be_misjudged = now_ < e.given_up_at.value_or(now_);
     }
 
+    bool begin_pass() {
+        is_room_pass_ = passes_due_ == 0 && !std::exchange(wants_pass_, false);
+        return std::exchange(wants_room_pass_, false) || !is_room_pass_;
+    }
     void continue_pass() {
         pass_at_ = now_ + times_.heartbeat / 2;
         for (std::size_t i = 0; i < groups_per_call; ++i) {
@@ -245,7 +301,9 @@ private:
         else troubled_.erase(group);
         if (next.kind != step_kind::record && now_ < e.retry_at) next = {};
         for (auto& q : queues_) q.erase({e.rank, group});
+        room_.forget({e.rank, group});
         e.rank = rank_of(g, next);
+        if (!room_.admit(g, next, e.rank)) next = {};
         if (next.is_possible()) queue(next.kind).emplace(e.rank, group);
         set_timer(group, e);
         if (is_done && g.replicas.empty() && (!g.record || g.is(group_state::destroyed)))
@@ -253,6 +311,7 @@ private:
         return next;
     }
     void update_history(group_view const& g, entry& e) {
+        if (g.leader) e.bytes = g.bytes;
         if (g.guide && std::exchange(e.configured, g.guide->configured) != g.guide->configured)
             e.changed_at = now_;
         if (std::ranges::count(g.replicas, replica_state::stopped, &seen_replica::state) == 0)
@@ -275,6 +334,8 @@ private:
             return std::tuple{h.id, h.is_planned, h.is_preferred};
         };
         if (!std::ranges::equal(now.hosts, e.share.hosts, {}, load, load)) wants_pass_ = true;
+        room_.hold_finished(e.share, now, now_);
+        forecast_.update(e.ticket, g, e.planned);
         sums_.replace(e.share, std::move(now), all_);
     }
     void set_timer(group_id group, entry& e) {
@@ -340,6 +401,10 @@ private:
     duration now_{};
     std::map<group_id, entry> entries_;
     tally sums_;
+    room_ledger room_{all_};
+    drain_forecast forecast_{all_};
+    std::map<node_id, std::uint64_t> least_room_;  ///< since its growth last caused a pass
+    bool has_new_room_ = false;                    ///< a blocked group may fit now
     catalog_counts counts_;
     std::set<group_id> troubled_;
 
@@ -348,6 +413,9 @@ private:
     duration pass_at_{};
     int passes_due_ = 1;
     bool wants_pass_ = false;
+    // A pass for changed room is not a plan. Otherwise busy hosts would never be settled.
+    bool wants_room_pass_ = false;
+    bool is_room_pass_ = false;
     bool knows_loads_ = false;
 
     std::array<step_queue, static_cast<std::size_t>(step_kind::none)> queues_;

@@ -21,7 +21,8 @@ namespace quorate::inline v1::cataloging {
 ///
 /// Each improvement achieves one of these, and keeps those before it: writes are in two zones, the
 /// group survives more zones, the voters share fewer zones, they share fewer machines, and the sum
-/// of the squares of the hosts' loads is lower. Placement therefore settles.
+/// of the squares of the hosts' loads is lower. Shedding lowers the bytes that hosts lack, and no
+/// move raises them. Placement therefore settles.
 class seat_planner {
 public:
     /// Accepts the groups that `seats_of` accepts.
@@ -30,17 +31,48 @@ public:
 
     /// The most urgent change that is possible; otherwise the first obstacle, if there is one.
     step next() const {
+        auto chosen = choose();
+        if (g_.is_catalog()) return chosen;
+        auto unlimited = g_;
+        unlimited.ignores_disks = true;
+        auto lack = chosen.kind == step_kind::obstacle
+                        ? lack_of_room(seat_planner{unlimited}.choose())
+                        : lack_of_room(chosen);
+        return lack ? lack : chosen;
+    }
+    /// Whether the zones allow a drain to move this replica. Precondition: `from` is a member.
+    bool may_drain(node_id from, node_id to) const {
+        auto const s = std::ranges::find(seats_, from, [](seat const& m) { return m.who.id; });
+        assert(s != seats_.end());
+        return keeps_zones(*s, g_.all.host(to)) && keeps_copies(*s, to);
+    }
+
+private:
+    step choose() const {
         step blocked;
-        for (auto const plan : {&seat_planner::shrink, &seat_planner::repair, &seat_planner::grow,
-                                &seat_planner::drain, &seat_planner::improve}) {
+        for (auto const plan :
+             {&seat_planner::shrink, &seat_planner::repair, &seat_planner::grow,
+              &seat_planner::drain, &seat_planner::shed, &seat_planner::improve}) {
             auto s = (this->*plan)();
             if (s.is_possible()) return s;
             if (!blocked) blocked = std::move(s);
         }
         return blocked;
     }
-
-private:
+    /// The obstacle, if a new replica of this step does not fit (rule: moves-fit-their-disks).
+    step lack_of_room(step const& s) const {
+        std::vector<node_id> receivers;
+        if (s.kind == step_kind::local && s.what.what == order_kind::prepare) receivers = s.hosts;
+        for (auto const& m : s.planned)
+            if (g_.is_newcomer(m)) receivers.push_back(m.who.id);
+        for (auto const id : receivers)
+            if (g_.missing_on(id) != 0 && !g_.has_room(id))
+                return {.kind = step_kind::obstacle,
+                        .subject = id,
+                        .reason = " for a new replica; free space, enlarge its disk, or add a host",
+                        .missing_bytes = g_.missing_on(id)};
+        return {};
+    }
     static void add_vacant_seats(group_view const& g, std::vector<seat>& seats) {
         for (auto const id : *g.leader->vacant)
             seats.push_back({.who = {id, {}}, .witness = g.all.host(id).witness()});
@@ -72,7 +104,7 @@ private:
     bool is_new_catalog() const { return !g_.all.known.set.is_surveyed; }
     bool can_take(node_id id, host_view const& h) const {
         return (is_new_catalog() ? h.responds() : h.health == host_health::working) &&
-               g_.has_room(id) && (!g_.on(id) || g_.empty_on(id));
+               g_.has_slot(id) && g_.has_room(id) && (!g_.on(id) || g_.empty_on(id));
     }
     /// Whether the priorities are as `spread_leader` sets them, and so not an operator's.
     bool has_one_preferred() const {
@@ -153,7 +185,7 @@ private:
         s.what = {order_kind::change,    g_.group, g_.uuid, g_.leader->store,
                   g_.leader->configured, next};
         for (auto const& m : next) {
-            if (m.who.store && std::ranges::count(seats_, m.who, &seat::who) != 0) continue;
+            if (!g_.is_newcomer(m)) continue;
             s.what.addresses[m.who.id] = host_of(m).record.address;
             s.what.to = m.who.id;
             if (!m.witness) s.bytes += g_.leader->bytes;
@@ -202,7 +234,7 @@ private:
         step blocked;
         for (auto const& s : seats_) {
             auto const health = g_.health_of(s);
-            if (health < seat_health::missing) continue;
+            if (health < seat_health::missing || only_lacks_space(s)) continue;
             auto next = health == seat_health::missing ? readmit(s) : replace_failed(s);
             if (next.is_possible()) return next;
             if (next) blocked = std::move(next);
@@ -284,7 +316,7 @@ private:
     step readmit(seat const& s) const {
         auto const id = s.who.id;
         auto const& h = host_of(s);
-        bool const is_unfit = h.witness() != s.witness || (h.is_full && !g_.is_catalog());
+        bool const is_unfit = h.witness() != s.witness || !g_.has_room(id);
         if (h.health != host_health::working && (is_unfit || s.who.store != placeholder_of(s)))
             return {};
         if (is_unfit) return replace_failed(s);
@@ -387,21 +419,49 @@ private:
         return blocked;
     }
     /// A drain may make the group depend on another zone than before, but not on more zones.
+    bool keeps_zones(seat const& from, host_view const& h) const {
+        return !tips_zone(h, from) || tips_zone(host_of(from), from);
+    }
+    step hand_over(seat const& from, char const* reason) const {
+        return replace(from, reason, [&](host_view const& h) { return keeps_zones(from, h); });
+    }
     step drain_seat(seat const& from) const {
-        auto const keeps_zones = [&](host_view const& h) {
-            return !tips_zone(h, from) || tips_zone(host_of(from), from);
-        };
-        if (auto next = replace(from, "is being drained", keeps_zones)) return next;
+        if (auto next = hand_over(from, "is being drained")) return next;
         if (!g_.all.is_calm) return {};
         return {step_kind::obstacle, from.who.id,
                 "is being drained, but no other host can take its replica without making the "
                 "group less safe; add a host in its zone, or lower the number of replicas"};
     }
+    /// Such a replica works again once its host has shed enough others.
+    bool only_lacks_space(seat const& s) const {
+        auto const& h = host_of(s);
+        return h.may_shed() && !h.is_unstable && g_.runs(s) && !g_.is_catalog();
+    }
+    /// Relieves the member that lacks the most, because a new host can take only one replica of
+    /// each group (rule: low-hosts-shed-what-they-lack).
+    step shed() const {
+        std::vector<seat const*> low;
+        for (auto const& s : seats_)
+            if (host_of(s).bytes_to_shed() != 0 && only_lacks_space(s)) low.push_back(&s);
+        std::ranges::sort(low, std::greater{}, [&](seat const* s) {
+            return std::tuple{host_of(*s).is_full, host_of(*s).bytes_to_shed(), s->who.id};
+        });
+        step blocked;
+        for (auto const* const s : low) {
+            step next;
+            if (g_.health_of(*s) == seat_health::failed) next = replace_failed(*s);
+            else if (!g_.ignores_disks && (!works(*s) || is_steady(s)))
+                next = hand_over(*s, "is low on disk space");
+            if (next.is_possible()) return next;
+            if (next) blocked = std::move(next);
+        }
+        return blocked;
+    }
 
     // ---- what is only better
 
     step improve() const {
-        if (!g_.is_quiet || !is_steady()) return {};
+        if (g_.ignores_disks || !g_.is_quiet || !is_steady()) return {};
         for (auto const& s : seats_)
             if (works(s) && g_.on(s.who.id)->has_old_address) return update_address(s);
         if (!g_.all.is_calm || !is_majority() ||
@@ -428,7 +488,7 @@ private:
             auto const before = neighbors(source, *from);
             auto const is_better = [&](node_id id, host_view const& h) {
                 bool const is_lighter = !g_.is_catalog() && is_uneven(source.replicas, h.replicas);
-                if (h.is_low || (!is_lighter && before == std::pair{0, 0})) return false;
+                if (!is_lighter && before == std::pair{0, 0}) return false;
                 if (!is_lighter && before.second == 0 &&
                     std::ranges::none_of(seats_, &seat::witness) &&
                     before.first <= voters_near(h, *from).size())
@@ -436,16 +496,20 @@ private:
                 auto const after = neighbors(h, *from);
                 // With one or two voters, every host that has one is needed anyway.
                 bool const spreads =
+                    !h.is_low && g_.has_room(id, h.spare_bytes()) &&
                     (after < before || (after == before && is_lighter)) &&
                     (after.first == 0 || shares_zone(h, *from) || !tips_zone(h, *from));
                 return (spreads || adds_copies(*from, id) || frees_zone(*from, h)) &&
                        keeps_copies(*from, id);
             };
             auto s = move(step_kind::improvement, *from, "has more than its share", is_better);
-            if (s && (neighbors(g_.all.host(s.what.to), *from) < before ||
-                      adds_copies(*from, s.what.to) || frees_zone(*from, g_.all.host(s.what.to))))
+            if (!s) continue;
+            auto const& target = g_.all.host(s.what.to);
+            bool const is_safer = adds_copies(*from, s.what.to) || frees_zone(*from, target);
+            if (!is_safer) s.spare_bytes = target.spare_bytes();
+            if (is_safer || neighbors(target, *from) < before)
                 s.reason = "shares its zone or machine with another member";
-            if (s) return s;
+            return s;
         }
         return {};
     }

@@ -19,6 +19,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The input and the result of the decisions about a group.
 namespace quorate::inline v1::cataloging {
 
@@ -33,6 +36,8 @@ struct host_condition {
     bool is_long_full = false;  ///< for `dead_after`
     bool is_unstable = false;   ///< it has kept failing for `dead_after`, even if it responds now
     bool is_extended = false;   ///< see `host_facts`
+    bool lacks_memory = false;  ///< likewise
+    bool is_long_low = false;   ///< its disk has been below its `low_mark` for `stable_after`
     friend bool operator==(host_condition const&, host_condition const&) = default;
 
     bool responds() const { return health <= host_health::starting; }
@@ -52,7 +57,24 @@ struct host_view : host_condition {
     std::uint64_t preferred = 0;  ///< groups whose leadership returns to it
     std::uint64_t catalogs = 0;   ///< 1 for a member of the catalog
     duration failed_for{};        ///< see `piloting::failure_timer`
+    disk_facts disk{};
+    // The bytes of the moves that `disk` may not show yet.
+    std::uint64_t incoming = 0;  ///< see `disk_facts::cost_of`
+    std::uint64_t outgoing = 0;
 
+    /// Whether it takes no replica, for another reason than a known lack of disk space.
+    bool refuses_any_size() const {
+        return (disk.is_known() ? lacks_memory : is_low) || (is_full && disk.missing() == 0);
+    }
+    /// Whether it is low on disk space, and giving replicas away would help.
+    bool may_shed() const { return is_active() && responds() && !witness() && disk.missing() != 0; }
+    /// (rule: low-hosts-shed-what-they-lack)
+    std::uint64_t bytes_to_shed() const {
+        if (!may_shed() || !(is_long_low || is_long_full)) return 0;
+        return disk.missing() - std::min(disk.missing(), outgoing);
+    }
+    /// What balancing leaves free, so that a little growth does not send the replica back.
+    std::uint64_t spare_bytes() const { return witness() ? 0 : disk.capacity / 10; }
     hosting::candidate as_candidate(node_id id) const {
         return {id, replicas, zone(), witness(), machine()};
     }
@@ -95,12 +117,15 @@ struct group_view {
         uuid = record->uuid_of(g);
         for (auto const& r : replicas) {
             if (r.cluster != uuid) continue;
+            bytes = std::max(bytes, r.bytes);
             if (!r.seats.empty() && (!guide || guide->configured < r.configured)) guide = &r;
             if (r.leads && responds(r) && (!leader || leader->leads < r.leads)) leader = &r;
         }
         if (leader && (leader->seats.empty() || leader->horizon() < guide->configured))
             leader = nullptr;
-        if (leader) guide = leader;
+        if (!leader) return;
+        guide = leader;
+        bytes = leader->bytes;
     }
 
     bool is(group_state state) const { return record && record->state == state; }
@@ -124,9 +149,33 @@ struct group_view {
         auto const* const r = on(id);
         return r && !r->cluster && r->state == replica_state::running && responds(*r) ? r : nullptr;
     }
-    bool has_room(node_id id) const {
+    /// Whether that host would make an empty replica, or has one.
+    bool has_slot(node_id id) const {
         auto const& h = all.host(id);
-        return is_catalog() || on(id) || (!h.is_full && h.replicas < h.groups_max);
+        return is_catalog() || on(id) ||
+               ((!h.is_full || ignores_disks) && h.replicas < h.groups_max);
+    }
+    /// What a replica on that host stores (rule: catalog-passes-limits).
+    std::uint64_t bytes_on(node_id id) const {
+        return is_catalog() || all.host(id).witness() ? 0 : bytes;
+    }
+    /// What that host's disk lacks for a new replica and `extra` bytes, by its last report.
+    std::uint64_t missing_on(node_id id, std::uint64_t extra = 0) const {
+        auto const& disk = all.host(id).disk;
+        return is_catalog() ? 0 : disk.missing(disk.cost_of(bytes_on(id)) + extra);
+    }
+    /// Whether a new replica may fit, once the moves to that host have freed their snapshots.
+    /// `room_ledger` delays the step until that is certain. Choosing among the hosts that have room
+    /// at this moment would send replicas to worse zones.
+    bool has_room(node_id id, std::uint64_t extra = 0) const {
+        auto const& h = all.host(id);
+        if (is_catalog()) return true;
+        return !h.refuses_any_size() &&
+               (ignores_disks || (!h.is_full && missing_on(id, extra) <= h.incoming));
+    }
+    /// Whether this seat of a planned configuration gets a copy of the state.
+    bool is_newcomer(seat const& s) const {
+        return guide && (!s.who.store || std::ranges::count(guide->seats, s.who, &seat::who) == 0);
     }
 
     /// Whether the last report of its host lacks this member's store.
@@ -173,6 +222,8 @@ struct group_view {
     cluster_id uuid;                       ///< none unless it is live
     seen_replica const* leader = nullptr;  ///< null unless its report may be up to date
     seen_replica const* guide = nullptr;   ///< the leader, or else the newest configuration
+    std::uint64_t bytes = 0;               ///< roughly what a move copies
+    bool ignores_disks = false;            ///< to find the step that larger disks would allow
 
     std::span<node_id const> avoided;  ///< attempts with these hosts have failed, the latest first
     bool is_quiet = true;              ///< its configuration has not changed for `stable_after`
@@ -203,12 +254,17 @@ struct step {
     std::vector<node_id> hosts{};  ///< that get the order
     order what{};
     std::vector<edit> edits{};
-    std::vector<seat> planned{};  ///< the members afterwards; empty if they stay
-    std::uint64_t bytes = 0;      ///< that it copies
+    std::vector<seat> planned{};      ///< the members afterwards; empty if they stay
+    std::uint64_t bytes = 0;          ///< that it copies
+    std::uint64_t spare_bytes = 0;    ///< further room that its new member must have
+    std::uint64_t missing_bytes = 0;  ///< of an obstacle: the disk space that `subject` lacks
 
     explicit operator bool() const { return kind != step_kind::none; }
     bool is_possible() const { return kind < step_kind::none; }
     std::string why() const {
+        if (missing_bytes != 0)
+            return codecs::concat(
+                {"host ", subject.value, " ", missing_text(missing_bytes), reason});
         return subject ? codecs::concat({"host ", subject.value, " ", reason}) : reason;
     }
     static step local(std::vector<node_id> at, order o) {
@@ -220,5 +276,7 @@ struct step {
 };
 
 }  // namespace quorate::inline v1::cataloging
+
+#include <quorate/macros/pop.hpp>
 
 #endif

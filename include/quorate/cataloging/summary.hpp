@@ -39,6 +39,7 @@ struct summary {
         add_hosts(s);
         add_notes(s);
         std::tie(s.phase, s.text) = phase_of(s, obstacle);
+        s.needs_operator = s.phase == catalog_phase::waiting && !obstacle && is_stuck(s);
         return s;
     }
 
@@ -116,7 +117,7 @@ private:
                                h.responds() ? duration{} : now - c.heard_at, h.witness(), h.is_full,
                                sums.catalogs != 0, sums.members, seen.stored_besides(id, s.group),
                                sums.leaders, sums.needed_by + unreported,
-                               sums.sole_copies + unreported});
+                               sums.sole_copies + unreported, space_of(id)});
             if (!h.record.zone.empty())
                 zones[h.record.zone] = std::max(zones[h.record.zone], unreported);
         }
@@ -127,6 +128,16 @@ private:
             s.zones.push_back(
                 {z.first, count(work.sums().zones), count(work.sums().sole_copy_zones)});
         }
+    }
+    catalog_space space_of(node_id id) const {
+        auto const& disk = all.host(id).disk;
+        catalog_space s{disk.capacity, disk.available, disk.room(), work.sums().host(id).bytes};
+        if (auto const* const drain = work.forecast().find(id)) {
+            s.has_forecast = true;
+            s.missing_bytes = drain->missing_bytes;
+            s.stranded = drain->stranded;
+        }
+        return s;
     }
     void add_notes(catalog_status& s) const {
         auto const add = [&](std::vector<catalog_note>& notes, group_id g, std::string text) {
@@ -170,7 +181,21 @@ private:
         if (auto text = what_is_awaited(s); !text.empty()) return {waiting, std::move(text)};
         return {settled, "all groups have their replicas, and are spread over the hosts"};
     }
-    std::string what_is_awaited(catalog_status const& s) const {
+    bool is_low(catalog_host const& h) const {
+        return h.replicas != 0 && all.host(h.id).may_shed();
+    }
+    /// Whether something is amiss, and no timer of the autopilot will change that.
+    bool is_stuck(catalog_status const& s) const {
+        if (!work.is_exhausted() || !awaited_host(s).empty()) return false;
+        bool has_low_host = false;
+        for (auto const& h : s.hosts) {
+            if (!is_low(h)) continue;
+            if (all.host(h.id).bytes_to_shed() == 0) return false;
+            has_low_host = true;
+        }
+        return has_low_host || !s.troubles.empty();
+    }
+    std::string awaited_host(catalog_status const& s) const {
         for (auto const& h : s.hosts)
             if (h.health == host_health::silent && h.state != host_state::gone &&
                 (h.replicas != 0 || h.has_catalog))
@@ -188,7 +213,18 @@ private:
             if (h.health == host_health::starting)
                 return codecs::concat({"waiting until host ", h.id.value, " has responded for ",
                                        piloting::time_text(all.options.stable_after)});
+        return {};
+    }
+    std::string what_is_awaited(catalog_status const& s) const {
+        if (auto text = awaited_host(s); !text.empty()) return text;
         if (!s.troubles.empty()) return to_text(s.troubles.front());
+        for (auto const& h : s.hosts)
+            if (is_low(h))
+                return codecs::concat(
+                    {"host ", h.id.value, " ", missing_text(all.host(h.id).disk.missing()),
+                     is_stuck(s) ? ", and no other host can take its replicas" : "",
+                     "; free space, enlarge its disk, or add a host"});
+        if (work.room().has_blocked()) return "waiting until the hosts have measured their disks";
         if (auto const unwell = s.groups.degraded + s.groups.leaderless; unwell != 0)
             return codecs::concat({"waiting for the replicas of ", unwell, " groups"});
         return !s.is_complete || work.has_plans() ? "waiting until the last changes are stable"

@@ -42,6 +42,9 @@ struct group_share {
         bool is_awaited = false;   ///< the group waits for a new replica there
         bool is_unfilled = false;  ///< the group runs, and this host's vote has no replica
         bool has_sole_copy = false;
+        std::uint64_t bytes = 0;     ///< of a member's replica
+        std::uint64_t incoming = 0;  ///< as in `host_view`
+        std::uint64_t outgoing = 0;
     };
     group_condition condition = group_condition::fine;
     bool has_conflict = false;
@@ -81,35 +84,26 @@ inline void add_margins(group_view const& g, group_share& out) {
     assert(g.guide);
     auto const& seats = g.guide->seats;
     seat_rule const rule{g.all.quorums, *g.guide};
-    auto const facts = present_facts(g, rule);
+    auto facts = present_facts(g, rule);
     auto const stored =
         seat_rule::select(seats, [&](seat const& s) { return g.may_have_store(s); });
     bool const has_stopped = membership::effect_of_loss(rule, facts, {}).stops_writes;
     auto const judged =
         rule.voters() &
         (has_stopped ? stored : seat_rule::select(seats, [&](seat const& s) { return g.runs(s); }));
-    // Without a leader's report, any voters that have their disks may have made the last write.
-    auto earlier = assume_working(seats, stored);
-    earlier.newest.emplace();
-    auto const effect_of = [&](slot_set lost) {
-        auto effect = membership::effect_of_loss(rule, facts, lost);
-        if (has_stopped && !g.leader &&
-            membership::effect_of_loss(rule, earlier, lost).loses_writes)
-            effect.loses_writes = true;
-        return effect;
-    };
+    if (has_stopped && !g.leader) facts.stored = stored & seat_rule::select(seats, &seat::votes);
     slot_set in_judged_zones;
     for (auto const& s : seats) {
         auto const own = seat_rule::select(seats, [&](seat const& other) { return &other == &s; });
         if ((own & judged).empty()) continue;
-        auto const alone = effect_of(own);
+        auto const alone = membership::effect_of_loss(rule, facts, own);
         out.at(s.who.id).is_needed = alone.stops_writes || alone.loses_writes;
         out.at(s.who.id).has_sole_copy = alone.loses_writes;
         auto const& host = g.all.host(s.who.id);
         auto const zone = seats_near(g.all, seats, host) - in_judged_zones;
         if (zone.empty()) continue;
         in_judged_zones = in_judged_zones | zone;
-        auto const together = effect_of(zone);
+        auto const together = membership::effect_of_loss(rule, facts, zone);
         if (together.stops_writes || together.loses_writes)
             out.needed_zones.push_back(host.record.zone);
         if (together.loses_writes) out.sole_copy_zones.push_back(host.record.zone);
@@ -142,6 +136,27 @@ inline void add_members(group_view const& g, group_share& out) {
         out.at(id).is_unfilled = has_quorum && g.all.host(id).is_active();
 }
 
+/// Adds what the replicas take on their disks. The reports show the changes that an operator or an
+/// earlier leader has begun. Precondition: it has a guide, and `is_planned` is set.
+inline void add_bytes(group_view const& g, std::vector<seat> const& planned, group_share& out) {
+    assert(g.guide);
+    auto const receive = [&](node_id id) {
+        out.at(id).incoming = g.all.host(id).disk.cost_of(g.bytes_on(id));
+    };
+    bool const is_changing =
+        g.guide->has_target && (g.leader || may_elect(g, [&](seat const& s) { return g.runs(s); }));
+    for (auto const& s : g.guide->seats) {
+        out.at(s.who.id).bytes = g.bytes_on(s.who.id);
+        if (is_changing && !s.votes && !s.leaves) receive(s.who.id);
+    }
+    for (auto const& s : planned)
+        if (g.is_newcomer(s)) receive(s.who.id);
+    for (auto const& r : g.replicas)
+        if (g.leader && r.cluster == g.uuid && g.all.host(r.host).disk.is_known() &&
+            !out.at(r.host).is_planned)
+            out.at(r.host).outgoing = g.bytes_on(r.host);
+}
+
 /// `planned` are the members after the change in flight; empty if there is none.
 inline group_share share_of(group_view const& g, std::vector<seat> const& planned) {
     group_share out{condition_of(g),
@@ -160,6 +175,9 @@ inline group_share share_of(group_view const& g, std::vector<seat> const& planne
     if (g.leader) out.at(g.leader->host).leads = true;
     add_members(g, out);
     add_margins(g, out);
+    add_bytes(g, planned, out);
+    // A host without room for this replica would never become ready for its other groups.
+    for (auto& h : out.hosts) h.is_unfilled = h.is_unfilled && g.has_room(h.id);
     return out;
 }
 
@@ -174,6 +192,7 @@ struct tally {
         std::uint64_t catalogs = 0;
         std::uint64_t unfilled = 0;
         std::uint64_t sole_copies = 0;
+        std::uint64_t bytes = 0;
     };
 
     /// Also updates the loads in `all.hosts`.
@@ -213,6 +232,9 @@ private:
             count_if(h.leads, sums.leaders);
             count_if(h.is_planned, all.hosts[h.id].replicas);
             count_if(h.is_preferred, all.hosts[h.id].preferred);
+            sums.bytes += sign * h.bytes;
+            all.hosts[h.id].incoming += sign * h.incoming;
+            all.hosts[h.id].outgoing += sign * h.outgoing;
         }
     }
 };

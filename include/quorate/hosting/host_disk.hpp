@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <quorate/driver/space_monitor.hpp>
@@ -19,6 +20,9 @@
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::hosting {
+
+/// A host keeps room for the next snapshots of so many of its largest replicas.
+inline constexpr std::size_t snapshots_with_room = 4;
 
 /// Measures the free space of a host's disk, and knows how much of it the snapshots of the replicas
 /// need. `begin` and `end` are called on the strand, and `measure` between them; it may block.
@@ -39,6 +43,8 @@ public:
         auto const at = large_snapshots_.find(group);
         return at == large_snapshots_.end() ? 0 : at->second;
     }
+    /// The smallest of the snapshots for which the last measurement has kept room.
+    std::uint64_t covered_snapshot() const { return covered_; }
 
     /// False if no measurement is due. `written` counts all bytes that were given to the log.
     bool begin(instant now, std::uint64_t written) {
@@ -55,12 +61,13 @@ public:
 
 private:
     /// Each new snapshot replaces an old one, so only those that are written at once need room.
-    std::uint64_t largest_snapshots() const {
-        std::array<std::uint64_t, 4> largest{};
+    std::uint64_t largest_snapshots() {
+        std::array<std::uint64_t, snapshots_with_room> largest{};
         for (auto const& each : large_snapshots_) {
             auto& least = *std::ranges::min_element(largest);
             least = std::max(least, each.second);
         }
+        covered_ = *std::ranges::min_element(largest);
         std::uint64_t sum = 0;
         for (auto const bytes : largest) sum += bytes;
         return sum;
@@ -70,6 +77,7 @@ private:
     std::string directory_;
     driver::space_monitor watch_;
     std::map<group_id, std::uint64_t> large_snapshots_;
+    std::uint64_t covered_ = 0;
 };
 
 }  // namespace quorate::inline v1::hosting

@@ -29,12 +29,13 @@ struct candidate {
     std::uint64_t replicas = 0;  ///< that it has, or is about to get
     std::string_view zone{};     ///< empty: it shares its zone with no other host
     bool witness = false;
-    std::string_view machine{};  ///< from `machine_of`
+    std::string_view machine{};       ///< from `machine_of`
+    std::uint64_t missing_bytes = 0;  ///< that its disk lacks for the replica
 };
 
 /// Chooses `count` hosts for new replicas of a group, or all candidates if there are fewer. `taken`
 /// are the hosts of the replicas that stay. Servers come before witnesses, then the zone and then
-/// the machine with the fewest replicas of this group, and then the least loaded host.
+/// the machine with the fewest replicas of this group, and then the least loaded host with room.
 ///
 /// A hash breaks ties. By ID, six hosts would form two sets that share no group, and the leaders of
 /// a failed host would go to only two others.
@@ -45,8 +46,9 @@ inline std::vector<node_id> choose_hosts(group_id group, std::vector<candidate> 
         auto const sharing = [&](std::string_view candidate::*domain) {
             return (c.*domain).empty() ? 0 : std::ranges::count(taken, c.*domain, domain);
         };
-        return std::tuple{c.witness, sharing(&candidate::zone), sharing(&candidate::machine),
-                          c.replicas, codecs::splitmix64(state)};
+        return std::tuple{
+            c.witness,  sharing(&candidate::zone), sharing(&candidate::machine), c.missing_bytes,
+            c.replicas, codecs::splitmix64(state)};
     };
     std::vector<node_id> chosen;
     while (chosen.size() < count && !candidates.empty()) {

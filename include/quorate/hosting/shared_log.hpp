@@ -239,6 +239,7 @@ public:
                 is_durable ? 0 : settings_.small_state_bytes_max};
     }
 
+    std::uint64_t covered_snapshot() const { return space_.covered_snapshot(); }
     /// Measures the disk if that is due. Call it regularly: an idle log has no rounds.
     void check_space(instant now) {
         if (is_open_ && !failed_ && !is_closed_ && !is_closing() &&

@@ -21,6 +21,9 @@ struct voter_facts {
     /// Only while the leader reports exposure: see `sure_holders`. An empty set is the worst case,
     /// in which any server may be the one with the newest entry.
     std::optional<slot_set> newest{};
+    /// Only for a group that has stopped without a leader: the voters that may have their disks,
+    /// even silent ones. Any quorum of them may have made the last write.
+    slot_set stored{};
 
     slot_set of(question which) const { return which == question::commits ? committing : electing; }
     slot_set any() const { return committing | electing; }
@@ -60,10 +63,13 @@ loss_effect effect_of_loss(Rule const& rule, voter_facts const& v, slot_set lost
     // A silent voter may have returned just in time to be part of it.
     bool const loses = !(holders & lost).empty() &&
                        ((holders - lost).empty() || rule.commits((lost - v.witnesses) | helpers));
+    auto const copies = v.stored - v.witnesses;
+    bool const loses_stored =
+        !(copies & lost).empty() && ((copies - lost).empty() || rule.commits(lost | v.witnesses));
     // A witness votes for no server that lacks its newest entry (rule: witness-keeps-positions).
     return {
         !rule.commits(v.committing - lost) || !rule.elects(v.electing - lost) || (exposed && loses),
-        loses};
+        loses || loses_stored};
 }
 
 /// One of the two questions: `&loss_effect::stops_writes` or `&loss_effect::loses_writes`.

@@ -48,8 +48,27 @@ BOOST_AUTO_TEST_CASE(a_witness_takes_only_the_place_of_a_server_that_does_not_ex
     BOOST_TEST(scene("ww-", {}).planned() == (ids{3}));
     scene s{"w---", {}};
     BOOST_TEST(s.planned() == (ids{2, 3, 4}));
-    s.host(4).is_full = true;
+    s.host(4).groups_max = 0;
     BOOST_TEST((s.next().code == errc::host_full));
+}
+
+BOOST_AUTO_TEST_CASE(a_minority_of_the_hosts_may_be_full) {
+    scene s{"---", {}};
+    s.host(2).is_full = s.host(3).is_full = true;
+    BOOST_TEST((s.next().code == errc::host_full));
+    s.host(2).is_full = false;
+    s.host(1).preferred = s.host(2).preferred = 5;
+    s.add(1);
+    s.add(2);
+    BOOST_REQUIRE(s.next().kind == step_kind::record);
+    BOOST_TEST((s.planned() == ids{1, 2, 3} && s.next().planned.back().priority == 0));
+}
+
+BOOST_AUTO_TEST_CASE(a_low_host_gets_a_new_group_only_for_the_sake_of_its_zone) {
+    scene s{"aabc", {}};
+    s.host(2).replicas = 100;
+    s.host(1).disk = s.host(3).disk = {1000, 99, 100};
+    BOOST_TEST(s.planned() == (ids{2, 3, 4}));
 }
 
 BOOST_AUTO_TEST_CASE(a_witness_that_is_in_use_comes_before_a_lost_server) {

@@ -246,4 +246,27 @@ BOOST_AUTO_TEST_CASE(a_stopped_replica_is_rebuilt_in_place_while_the_others_work
     BOOST_TEST(!may_delete(o, s.on(3)));
 }
 
+BOOST_AUTO_TEST_CASE(a_host_takes_nothing_while_it_lacks_what_it_cannot_tell_in_bytes) {
+    scene s{"----"};
+    s.host(3).health = host_health::dead;
+    s.host(4).is_low = true;
+    BOOST_TEST(s.planned().empty());
+    s.host(4).disk = {1000, 200, 100};
+    BOOST_TEST(s.planned() == (ids{1, 2, 4}));
+    s.host(4).lacks_memory = true;
+    BOOST_TEST(s.planned().empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_wiped_host_gets_back_only_what_fits) {
+    scene s{"----"};
+    s.wipe(3);
+    s.on(1).bytes = 50;
+    s.host(3).disk = {1000, 249, 100};
+    BOOST_TEST(s.planned() == (ids{1, 2, 4}));
+    s.host(4).disk = {1000, 200, 100};
+    BOOST_TEST((s.next().subject.value == 3 && s.next().missing_bytes == 1));
+    ++s.host(3).disk.available;
+    BOOST_TEST(s.orders(order_kind::prepare, 3));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,49 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CATALOGING_DISK_FACTS_HPP
+#define QUORATE_CATALOGING_DISK_FACTS_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <quorate/codecs/concat.hpp>
+#include <string>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::cataloging {
+
+/// What a host reports of its disk, in bytes. All is zero if it cannot measure the disk.
+struct disk_facts {
+    std::uint64_t capacity = 0;
+    std::uint64_t available = 0;
+    std::uint64_t low_mark = 0;  ///< the disk is `low` if less is available
+    /// `low_mark` includes the largest snapshots. This is the smallest of them.
+    std::uint64_t covered_snapshot = 0;
+    friend bool operator==(disk_facts const&, disk_facts const&) = default;
+
+    bool is_known() const { return capacity != 0; }
+    std::uint64_t room() const { return available - std::min(available, low_mark); }
+    /// How much space it lacks to take so many bytes without being low; 0 if that is unknown.
+    std::uint64_t missing(std::uint64_t bytes = 0) const {
+        return is_known() ? std::max(low_mark + bytes, available) - available : 0;
+    }
+    /// By how much a new replica of this size raises `low_mark`.
+    std::uint64_t mark_growth(std::uint64_t bytes) const {
+        return bytes - std::min(bytes, covered_snapshot);
+    }
+    /// The room that a replica needs while it arrives, as a snapshot and as the state loaded from
+    /// that snapshot (rule: moves-fit-their-disks).
+    std::uint64_t cost_of(std::uint64_t bytes) const { return 2 * bytes + mark_growth(bytes); }
+};
+
+/// Rounds up, so that freeing this much is enough.
+inline std::string missing_text(std::uint64_t bytes) {
+    return codecs::concat({"lacks ", (bytes + (1U << 20U) - 1) >> 20U, " MiB of disk space"});
+}
+
+}  // namespace quorate::inline v1::cataloging
+
+#include <quorate/macros/pop.hpp>
+
+#endif

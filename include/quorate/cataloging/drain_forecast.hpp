@@ -1,0 +1,200 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_CATALOGING_DRAIN_FORECAST_HPP
+#define QUORATE_CATALOGING_DRAIN_FORECAST_HPP
+
+#include <algorithm>
+#include <chrono>
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <quorate/cataloging/seat_planner.hpp>
+#include <quorate/cataloging/situation.hpp>
+#include <quorate/hosting/host_disk.hpp>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::cataloging {
+
+/// Estimates for each host whether the others could take its replicas; see `catalog_space`. Groups
+/// with the same members are judged together, so few hosts with many groups cost little. Pure.
+class drain_forecast {
+    struct layout {
+        std::vector<seat> seats;  ///< ascending, without stores and priorities
+        byte_string quorum;
+
+        bool operator<(layout const& other) const {
+            if (seats == other.seats)
+                return std::ranges::lexicographical_compare(quorum, other.quorum);
+            return std::ranges::lexicographical_compare(seats, other.seats, {}, key_of, key_of);
+        }
+    };
+    /// For each layout, the number of groups of each size.
+    using layout_table = std::map<layout, std::map<std::uint64_t, std::uint64_t>>;
+
+public:
+    struct result {
+        std::uint64_t missing_bytes = 0;
+        std::uint64_t stranded = 0;
+    };
+    /// How one group is counted.
+    struct ticket {
+        std::optional<layout_table::iterator> at{};
+        std::uint64_t bytes = 0;
+    };
+
+    /// `all` must outlive this object.
+    explicit drain_forecast(situation const& all) : all_{all} {}
+
+    /// Counts the group anew. `planned` is as for `share_of`.
+    void update(ticket& held, group_view const& g, std::vector<seat> const& planned) {
+        auto const old = std::exchange(held, ticket{});
+        // During a change, a custom quorum system still names the old members.
+        if (g.guide && !g.is_catalog() &&
+            (g.guide->quorum.empty() || (planned.empty() && !g.guide->has_target))) {
+            auto const at = layouts_.try_emplace(layout_of(*g.guide, planned)).first;
+            ++at->second[g.bytes];
+            held = {at, g.bytes};
+        }
+        if (old.at != held.at || old.bytes != held.bytes) invalidate();
+        if (!old.at) return;
+        auto& sizes = (*old.at)->second;
+        if (--sizes[old.bytes] == 0) sizes.erase(old.bytes);
+        if (sizes.empty()) layouts_.erase(*old.at);
+    }
+    /// Call it when a host has changed.
+    void invalidate() { is_stale_ = true; }
+    /// Judges the next hosts. It pauses in proportion to its work, and for `pause` after a round.
+    void advance(duration now, duration pause) {
+        if (now < due_at_ || (!cursor_ && !std::exchange(is_stale_, false))) return;
+        std::uint64_t work = 0;
+        auto at = all_.hosts.upper_bound(cursor_);
+        for (; at != all_.hosts.end() && work < work_per_call; ++at) {
+            cursor_ = at->first;
+            results_[cursor_] = judge(cursor_, work);
+        }
+        if (at == all_.hosts.end()) cursor_ = {};
+        due_at_ = now + std::max(cursor_ ? duration{} : pause,
+                                 pause_per_work * static_cast<duration::rep>(work));
+    }
+    /// Null until the host has been judged.
+    result const* find(node_id id) const {
+        auto const at = results_.find(id);
+        return at == results_.end() ? nullptr : &at->second;
+    }
+
+private:
+    // One unit of work is about one look at a host.
+    static constexpr std::uint64_t work_per_call = 100'000;
+    static constexpr std::uint64_t work_per_zone = 100;
+    static constexpr duration pause_per_work = std::chrono::microseconds{1};
+
+    /// A host, with the replicas that it has taken so far.
+    struct receiver {
+        node_id id;
+        std::string_view zone;
+        disk_facts disk;
+        std::uint64_t slots;
+        std::size_t taken = 0;
+    };
+    /// Replicas of one size and one layout.
+    struct batch {
+        std::uint64_t count;
+        std::size_t choices;  ///< the position of their list of receivers
+    };
+
+    static std::tuple<node_id, bool, bool> key_of(seat const& s) {
+        return {s.who.id, s.votes, s.witness};
+    }
+    static layout layout_of(replica_report const& guide, std::vector<seat> const& planned) {
+        layout out{{}, guide.quorum};
+        bool const is_changing = planned.empty() && guide.has_target;
+        for (auto const& s : planned.empty() ? guide.seats : planned)
+            if (!s.leaves)
+                out.seats.push_back({{s.who.id, {}}, 0, s.votes || is_changing, s.witness});
+        std::ranges::sort(out.seats, {}, key_of);
+        return out;
+    }
+
+    /// Places the largest replicas first, as the scheduler does.
+    result judge(node_id leaving, std::uint64_t& work) const {
+        bool const witness = all_.host(leaving).witness();
+        std::vector<receiver> hosts;
+        for (auto const& [id, h] : all_.hosts)
+            if (h.is_active() && h.responds() && !h.is_lost() && h.witness() == witness &&
+                !h.refuses_any_size() && h.replicas < h.groups_max)
+                hosts.push_back({id, h.zone(), h.disk, h.groups_max - h.replicas});
+        std::vector<std::vector<receiver*>> choices;
+        std::multimap<std::uint64_t, batch, std::greater<>> batches;
+        for (auto const& [members, sizes] : layouts_) {
+            if (!has_seat(members, leaving)) continue;
+            for (auto const& [bytes, count] : sizes)
+                batches.emplace(witness ? 0 : bytes, batch{count, choices.size()});
+            choices.push_back(choices_for(members, leaving, hosts, work));
+        }
+        work += layouts_.size();
+        result out;
+        for (auto const& [bytes, b] : batches) {
+            for (auto left = b.count; left != 0; --left) place(bytes, choices[b.choices], out);
+            work += b.count * (choices[b.choices].size() + 1);
+        }
+        return out;
+    }
+    static bool has_seat(layout const& members, node_id id) {
+        return std::ranges::any_of(members.seats, [&](seat const& s) { return s.who.id == id; });
+    }
+    std::vector<receiver*> choices_for(layout const& members, node_id leaving,
+                                       std::vector<receiver>& hosts, std::uint64_t& work) const {
+        seen_replica const leader{{.seats = members.seats, .quorum = members.quorum}};
+        group_view g{all_, {}, {}};
+        g.leader = g.guide = &leader;
+        seat_planner const planner{g};
+        std::map<std::string_view, bool> safe_zones;
+        std::vector<receiver*> choices;
+        for (auto& h : hosts) {
+            if (has_seat(members, h.id)) continue;
+            auto const [zone, is_new] = safe_zones.try_emplace(h.zone);
+            if (is_new) zone->second = planner.may_drain(leaving, h.id);
+            if (zone->second) choices.push_back(&h);
+        }
+        work += hosts.size() + work_per_zone * safe_zones.size();
+        return choices;
+    }
+    /// Gives a replica to the host with the most room, and enlarges that disk if necessary.
+    static void place(std::uint64_t bytes, std::vector<receiver*> const& choices, result& out) {
+        auto const best = std::ranges::min_element(choices, {}, [&](receiver const* r) {
+            return std::tuple{r->taken == r->slots, r->disk.missing(r->disk.cost_of(bytes)),
+                              ~r->disk.room()};
+        });
+        if (best == choices.end() || (*best)->taken == (*best)->slots) {
+            ++out.stranded;
+            return;
+        }
+        auto& disk = (*best)->disk;
+        auto const missing = disk.missing(disk.cost_of(bytes));
+        out.missing_bytes += missing;
+        disk.available += missing;
+        disk.low_mark += bytes + disk.mark_growth(bytes);
+        if (++(*best)->taken == hosting::snapshots_with_room) disk.covered_snapshot = bytes;
+    }
+
+    situation const& all_;
+    layout_table layouts_;
+    std::map<node_id, result> results_;
+    node_id cursor_;  ///< the last host that this round has judged; none between rounds
+    duration due_at_{};
+    bool is_stale_ = true;
+};
+
+}  // namespace quorate::inline v1::cataloging
+
+#include <quorate/macros/pop.hpp>
+
+#endif
