@@ -13,6 +13,7 @@
 #include <quorate/cataloging/host_timers.hpp>
 #include <quorate/cataloging/intent.hpp>
 #include <quorate/cataloging/scheduler.hpp>
+#include <quorate/cataloging/status_feed.hpp>
 #include <quorate/cataloging/summary.hpp>
 #include <quorate/cataloging/survey.hpp>
 #include <set>
@@ -75,6 +76,9 @@ public:
 
     void on_report(node_id from, report const& r, effects& out) {
         if (!seen_.take(from, r)) return;
+        auto& own = times_[from];
+        if (*r.status_version < std::exchange(own.status_version, *r.status_version))
+            own.has_lost_status = true;
         for (auto const& [number, why] : r.outcomes) work_.on_outcome(from, number, why, out);
     }
     void on_call(node_id from, call c, effects& out) {
@@ -116,6 +120,8 @@ private:
     struct host_times {
         host_timers failures{};
         duration status_due{};
+        std::uint64_t status_version = 0;  ///< that it has reported
+        bool has_lost_status = false;  ///< as after a restart, so it could not use the last update
         std::uint64_t last_order = 0;  ///< that was sent
     };
 
@@ -256,6 +262,7 @@ private:
             auto pause = orders.empty() && is_surveyed && !is_returning ? times.election / 2
                                                                         : times.heartbeat / 2;
             if (!orders.empty() && own.last_order < orders.rbegin()->first) pause = {};
+            if (std::exchange(own.has_lost_status, false)) pause = own.status_due = {};
             // A host that has not answered may have been rolled back to an older program.
             bool const is_extended = *c.facts.is_extended && !c.is_polled;
             auto p = seen_.next_poll(id, pause);
@@ -266,14 +273,22 @@ private:
             p->is_extended = is_extended;
             if (own.status_due <= now_ && (c.responds || all_.host(id).is_active())) {
                 own.status_due = now_ + times.election / 2;
-                if (!shared) shared = status();
-                p->status = shared;
+                if (!shared) feed_.publish(shared.emplace(status()), directory(), now_);
+                if (is_extended) {
+                    feed_.fill(own.status_version, *p);
+                } else {
+                    p->status = shared;
+                    p->hosts = directory();
+                }
                 p->has_joined = has_joined(id);
-                if (is_surveyed) p->hosts = all_.known.directory();
             }
             if (is_returning) p->has_joined = has_returned(id);
             out.messages.emplace_back(id, std::move(*p));
         }
+    }
+    /// Empty while it may lack hosts.
+    address_map directory() const {
+        return all_.known.set.is_surveyed ? all_.known.directory() : address_map{};
     }
     /// Whether a host that has kept its disk has all the replicas that it can get. The command in
     /// flight may create a group without this host's replica.
@@ -413,6 +428,7 @@ private:
     start start_;
     survey seen_;
     scheduler work_;
+    status_feed feed_{start_.first.number, start_.times.election / 2};
     duration now_ = start_.first.sent_at;
     std::map<node_id, host_times> times_;
     failure obstacle_{errc::leader_not_ready, {}};  ///< why it cannot decide anything yet

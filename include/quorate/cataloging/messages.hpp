@@ -153,6 +153,14 @@ struct poll_id {
     duration sent_at{};
 };
 
+/// What has changed in the leader's status. It applies to any version from `after` on.
+struct status_update {
+    std::uint64_t after = 0;  ///< 0: it has the whole status
+    std::uint64_t version = 0;
+    std::optional<catalog_status> summary{};  ///< without its hosts
+    std::vector<catalog_host> hosts{};
+};
+
 /// Asks a host for its report.
 struct poll {
     poll_id id{};
@@ -164,7 +172,8 @@ struct poll {
     bool has_joined = false;
     address_map hosts{};  ///< empty if it is left out
     std::optional<catalog_status> status{};
-    since<2, bool> is_extended{};  ///< the receiver reads `since` fields
+    since<2, bool> is_extended{};                     ///< the receiver reads `since` fields
+    since<2, std::optional<status_update>> update{};  ///< instead of `status`, if it does
 };
 
 /// What a host reports of itself.
@@ -199,6 +208,7 @@ struct report {
     std::map<std::uint64_t, failure> outcomes{};
     address_map peers{};           ///< all hosts whose addresses it knows
     std::vector<node_id> named{};  ///< those to which it is linked, or that its binding lists
+    since<2, std::uint64_t> status_version{};  ///< see `status_update`
 };
 
 /// From a host that no leader calls.

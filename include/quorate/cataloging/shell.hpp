@@ -209,11 +209,12 @@ private:
         if (p.id.catalog && !member_->obey(from, p)) {
             if (!member_->is_foreign(p)) return;
             refer(from);
-        } else if (p.id.catalog && p.status) {
+        } else if (p.id.catalog && received_.take(p)) {
             std::lock_guard const lock{status_guard_};
-            status_ = std::move(*p.status);
+            status_ = received_.status();
         }
         auto r = member_->answer(p);
+        r.status_version = received_.version_for(p.id);
         r.host.is_founding = founder_ && !founder_->is_automatic();
         if (!p.id.catalog) send_share(from, p.wants_peers || p.after != r.after);
         host().log->when_durable(
@@ -579,6 +580,7 @@ private:
     duration tick_at_{};
     duration contact_at_{};
     referral referred_;
+    status_copy received_;
     foreign_hosts foreign_;
     duration claim_at_{};
     duration share_at_{};
