@@ -234,3 +234,9 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: {{ $value }} groups survive less than the hosts allow; run quoratectl autopilot"
+      - alert: QuorateNoRoomForRepair
+        expr: max by (job) (max_over_time(quorate_catalog_missing_bytes[5m])) > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: the other hosts lack {{ $value | humanize1024 }}B for the data of one host; run quoratectl autopilot"

@@ -71,7 +71,7 @@ public:
         if (command_.is(drain, replace)) return empty_host();
         if (command_.is(wait))
             return await({{answer::kind::done, "the autopilot has settled"}}, "finished",
-                         [&] { return judge(progress_of_autopilot); });
+                         [&] { return judge(progress_of_settling); });
         auto r = record(command_.plan);
         auto const warnings = command_.is(gone) && r.is_done() ? disk_warnings() : "";
         if (command_.plan) r.meaning.text += warnings;
@@ -87,6 +87,9 @@ public:
     }
 
 private:
+    /// How long `needs_operator` must last. The operator may just have started a new host.
+    static constexpr std::chrono::seconds time_to_join{5};
+
     catalog_result record(bool is_plan) {
         auto m = request_of(command_);
         m.plan = is_plan;
@@ -145,25 +148,20 @@ private:
 
     catalog_result empty_host() {
         auto const id = command_.hosts.front();
-        std::uint64_t replicas = 0;
+        payloads::listed_host host{.id = id.value};
         auto const before = follow("", [&] {
             return judge([&](catalog_overview const& all) {
-                if (auto const* const old = find_host(all, id)) replicas = old->replicas;
+                if (auto const* const old = find_host(all, id)) host = *old;
                 return readiness_for(all, command_.new_host);
             });
         });
         if (!before.is_done) return catalog_result::refusal(service::terminal_text(before.why));
         auto r = record(command_.plan);
         if (!r.is_done()) return r;
-        r.done = replicas;
-        r.meaning.text = count_text(replicas) + " would be moved from " + host_name(id) +
-                         " to hosts that the autopilot chooses";
-        if (command_.plan) {
-            r.meaning.text += disk_warnings();
-            return r;
-        }
+        r.done = host.replicas;
+        if (command_.plan) return foresee(std::move(r), host);
         r.meaning.text =
-            "moved " + count_text(replicas) + "; " + host_name(id) +
+            "moved " + count_text(host.replicas) + "; " + host_name(id) +
             (command_.new_host ? " is gone, and in no group"
                                : " has no replica, and can be stopped; then run 'gone " +
                                      ids_text({id}) + "', unless you will 'activate' it again");
@@ -171,6 +169,19 @@ private:
             return judge(
                 [&](catalog_overview const& all) { return progress_of_emptying(all, id); });
         });
+    }
+    catalog_result foresee(catalog_result r, payloads::listed_host const& host) {
+        auto const plan = plan_emptying(host);
+        if (plan.lacks_space) r = catalog_result::refusal({});
+        r.meaning.text = plan.text + disk_warnings();
+        r.meaning.fields = [others = r.meaning.fields,
+                            space = host.space](service::json_writer& out) {
+            if (others) others(out);
+            service::write_fields(out.key("space").begin_object(), space, [](std::string_view) {
+                return false;
+            }).end_object();
+        };
+        return r;
     }
     /// Done once the figures are complete, and the new host, if there is one, can take replicas.
     static intent_progress readiness_for(catalog_overview const& all, node_id new_host) {
@@ -215,9 +226,12 @@ private:
                            std::function<intent_progress()> const& look) const {
         group_progress line{participle, options_.json};
         std::uint64_t most = 0, least = UINT64_MAX, moves = 0;
+        auto unblocked_at = steady::now();
         for (auto advanced_at = steady::now();;) {
             auto const began = steady::now();
             auto p = look();
+            if (!p.needs_operator) unblocked_at = began;
+            else if (unblocked_at + time_to_join <= began) p.is_stuck = true;
             if (p.is_done || p.is_stuck) return p;
             if (std::exchange(moves, p.moves) < p.moves || p.remaining < least)
                 advanced_at = steady::now();

@@ -49,6 +49,7 @@ inline std::string counts_text(payloads::group_counts const& n) {
                                       {" being destroyed", n.destroying},
                                       {" with too few replicas", n.degraded},
                                       {" weaker than the hosts allow", n.weakened.value_or(0)},
+                                      {" WAITING FOR DISK SPACE", n.without_room.value_or(0)},
                                       {" WITHOUT A LEADER", n.leaderless},
                                       {" WITHOUT ANY REPLICA", n.lost},
                                       {" WITH A SECOND COPY", n.conflicting}})
@@ -63,6 +64,25 @@ inline std::string sole_holders_text(payloads::catalog_overview const& all) {
     for (auto const& z : all.zones)
         if (z.sole_copies.value_or(0) != 0) names.push_back("zone " + z.name);
     return joined(names, ", ");
+}
+
+/// Empty if the catalog's leader is too old to report sizes.
+inline std::string space_table(payloads::catalog_overview const& all) {
+    auto const cell = [](payloads::number bytes) {
+        return bytes ? service::size_text(*bytes) : "?";
+    };
+    std::vector<table_row> rows{{"disk of", "used", "free", "room", "data", "fits elsewhere"}};
+    for (auto const& h : all.hosts) {
+        auto const& s = h.space;
+        if (!s.replica_bytes) return "";
+        auto const why = service::why_data_does_not_fit(s);
+        rows.push_back({host_name({h.id}), cell(s.used_bytes), cell(s.free_bytes),
+                        cell(s.room_bytes), cell(s.replica_bytes),
+                        !s.missing_bytes || !all.complete ? "?"
+                        : why.empty()                     ? "yes"
+                                      : (*s.missing_bytes == 0 ? "no: " : "NO: ") + why});
+    }
+    return aligned(std::move(rows), [](std::size_t i) { return 1 <= i && i <= 4; }) + "\n";
 }
 
 inline std::string catalog_table(payloads::catalog_overview const& all) {
@@ -88,6 +108,7 @@ inline std::string catalog_table(payloads::catalog_overview const& all) {
     out += "\n" +
            aligned(std::move(rows), [](std::size_t i) { return i == 0 || i == 3 || i == 4; }) +
            "\n";
+    out += space_table(all);
     line("groups", counts_text(all.groups));
     line("moves", to_string(all.groups.moving) + " in flight, " + to_string(all.moves_done) +
                       " done, " + to_string(all.moves_failed) + " failed");

@@ -65,6 +65,29 @@ inline void put_catalog_hosts(exposition& out, catalog_status const& now) {
               *now.groups.weakened);
 }
 
+inline void put_catalog_space(exposition& out, catalog_status const& now) {
+    std::uint64_t without_room = 0;
+    std::uint64_t without_host = 0;
+    std::uint64_t missing = 0;
+    for (auto const& h : now.hosts) {
+        if (h.space->missing_bytes != 0) ++without_room;
+        if (h.space->stranded != 0) ++without_host;
+        if (missing < h.space->missing_bytes) missing = h.space->missing_bytes;
+    }
+    out.begin("gauge", "quorate_catalog_undrainable_hosts",
+              "Number of hosts whose replicas the others could not take, by what is lacking.");
+    out.sample(without_room, {{"lacking", "space"}});
+    out.sample(without_host, {{"lacking", "host"}});
+    out.gauge("quorate_catalog_missing_bytes",
+              "The most disk space that the other hosts lack for the replicas of one host.",
+              missing);
+    out.gauge("quorate_catalog_groups_without_room",
+              "Number of groups whose repair, drain or growth waits for disk space.",
+              *now.groups.without_room);
+    out.gauge("quorate_catalog_needs_operator",
+              "1 if the autopilot cannot go on without an operator.", *now.needs_operator);
+}
+
 /// Writes the metrics of `catalog::status()`; nothing for a host without a catalog. All hosts have
 /// the same figures, so no series has a host as a label. Figures are left out while they may be
 /// outdated or too low.
@@ -79,6 +102,7 @@ inline void put_catalog(exposition& out, catalog_status const& now) {
     if (!now.is_complete) return;
     put_catalog_groups(out, now.groups);
     put_catalog_hosts(out, now);
+    if (*now.has_margins) put_catalog_space(out, now);
 }
 
 }  // namespace quorate::inline v1::observers

@@ -443,3 +443,19 @@ tests:
         exp_alerts:
           - exp_labels: {job: quorate-2, trouble: lost, severity: page}
             exp_annotations: {summary: "quorate-2: 2 groups are lost; run quoratectl autopilot"}
+
+  - name: a lack of room raises one alert, also across an election, and a brief one raises none
+    interval: 1m
+    input_series:
+      - {series: 'quorate_catalog_missing_bytes{job="quorate-1", instance="a"}', values: '3145728x9 stale 3145728x9 0x20'}
+      - {series: 'quorate_catalog_missing_bytes{job="quorate-1", instance="b"}', values: '2097152x9 stale 2097152x9 0x20'}
+      - {series: 'quorate_catalog_missing_bytes{job="quorate-2"}', values: '4096x5 0x35'}
+      - {series: 'quorate_catalog_undrainable_hosts{job="quorate-2", lacking="host"}', values: '3x40'}
+    alert_rule_test:
+      - {eval_time: 14m, alertname: QuorateNoRoomForRepair}
+      - eval_time: 16m
+        alertname: QuorateNoRoomForRepair
+        exp_alerts:
+          - exp_labels: {job: quorate-1, severity: ticket}
+            exp_annotations: {summary: "quorate-1: the other hosts lack 3MiB for the data of one host; run quoratectl autopilot"}
+      - {eval_time: 30m, alertname: QuorateNoRoomForRepair}

@@ -112,4 +112,29 @@ BOOST_FIXTURE_TEST_CASE(the_catalog_counts_for_a_stop_and_for_a_drain, four_host
     BOOST_TEST(ctl::why_catalog_needs({4}, all, seen) != "");
 }
 
+BOOST_AUTO_TEST_CASE(a_drain_that_does_not_fit_is_foreseen) {
+    ctl::payloads::catalog_overview all{
+        .leader = 1, .complete = true, .hosts = {{.id = 1, .replicas = 3}}};
+    auto& host = all.hosts.front();
+    BOOST_TEST(has(ctl::plan_emptying(host).text, "cannot tell"));
+    BOOST_TEST(!has(ctl::catalog_table(all), "fits"));
+    host.space = {4096, 3072, 2048, 1024, 0, 0};
+    BOOST_TEST(!has(ctl::plan_emptying(host).text, "WARNING"));
+    BOOST_TEST(has(ctl::catalog_table(all), "4 KiB  3 KiB  2 KiB  1 KiB  yes"));
+    host.space.stranded = 1;
+    BOOST_TEST(has(ctl::plan_emptying(host).text, "would not finish"));
+    BOOST_TEST(!ctl::plan_emptying(host).lacks_space);
+    host.space.missing_bytes = 1;
+    BOOST_TEST(ctl::plan_emptying(host).lacks_space);
+    BOOST_TEST(has(ctl::catalog_table(all), "NO: the others lack 1 KiB, and 1 replica needs"));
+}
+
+BOOST_AUTO_TEST_CASE(only_the_wait_for_the_autopilot_ends_for_any_trouble) {
+    ctl::payloads::catalog_overview all{.phase = "waiting"};
+    BOOST_TEST(!ctl::progress_of_settling(all).needs_operator);
+    all.needs_operator = true;
+    BOOST_TEST(ctl::progress_of_settling(all).needs_operator);
+    BOOST_TEST(!ctl::progress_of_emptying(all, {1}).needs_operator);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -341,6 +341,12 @@ BOOST_AUTO_TEST_CASE(a_catalog_exports_only_current_figures) {
     BOOST_TEST((has("{phase=\"waiting\"} 1\n") && !has("quorate_catalog_hosts")));
     now.is_complete = true;
     BOOST_TEST(has("quorate_catalog_hosts{health=\"silent\"} 1\n"));
+    BOOST_TEST(!has("missing_bytes"));
+    now.has_margins = true;
+    now.hosts[0].space->missing_bytes = 700;
+    now.hosts[1].space->missing_bytes = now.hosts[1].space->stranded = 5;
+    BOOST_TEST(has("quorate_catalog_missing_bytes 700\n"));
+    BOOST_TEST((has("{lacking=\"space\"} 2\n") && has("{lacking=\"host\"} 1\n")));
 }
 
 BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {

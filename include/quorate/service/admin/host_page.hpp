@@ -9,6 +9,7 @@
 #include <quorate/hosting/status.hpp>
 #include <quorate/service/admin/group_path.hpp>
 #include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/admin/size_text.hpp>
 #include <quorate/service/admin/status_page.hpp>
 #include <quorate/service/page/html.hpp>
 #include <quorate/service/page/member_table.hpp>
@@ -126,13 +127,6 @@ inline html hosts_section(host_status const& s, bool has_tls, char const* title 
         "<th scope='col'>State</th><th scope='col'>Peer address</th></tr></thead>\n"
         "<tbody>{}{}{}</tbody></table></section>\n",
         title, before, own, after};
-}
-
-/// Rounds up to whole KiB, or to whole MiB from 10 MiB.
-inline std::string size_text(std::uint64_t bytes) {
-    auto const kib = (bytes + 1023) / 1024;
-    return kib < 10240 ? std::to_string(kib) + " KiB"
-                       : std::to_string((kib + 1023) / 1024) + " MiB";
 }
 
 inline html host_programs_section(host_status const& s) {

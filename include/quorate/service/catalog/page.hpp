@@ -10,6 +10,7 @@
 #include <quorate/cataloging/status.hpp>
 #include <quorate/piloting/time_text.hpp>
 #include <quorate/service/admin/host_page.hpp>
+#include <quorate/service/catalog/space.hpp>
 #include <quorate/service/page/autopilot_section.hpp>
 #include <string>
 #include <utility>
@@ -53,6 +54,17 @@ inline page_verdict tolerance_verdict(catalog_status const& s) {
                                       : "Some groups would have no quorum without " + zones + ".")};
 }
 
+/// A failure that every group survives may still be one that the autopilot cannot repair.
+inline page_verdict with_space_warning(page_verdict verdict, catalog_status const& s) {
+    auto const lacks_room = [](catalog_host const& h) { return h.space->missing_bytes != 0; };
+    auto const count = static_cast<std::size_t>(std::ranges::count_if(s.hosts, lacks_room));
+    if (count == 0) return verdict;
+    verdict.severity = severity::warning;
+    verdict.detail += " The data of " + counted(count, "host", "hosts") +
+                      " would not fit on the others: add a host or disk space.";
+    return verdict;
+}
+
 inline page_verdict verdict_of(catalog_status const& s) {
     if (s.phase == catalog_phase::joining)
         return {severity::neutral, "Waiting for the catalog",
@@ -67,7 +79,7 @@ inline page_verdict verdict_of(catalog_status const& s) {
     if (auto const stopped = s.groups.leaderless + s.groups.lost; stopped != 0)
         return {severity::bad, counted(stopped, "group has", "groups have") + " no leader",
                 "Do not stop any host."};
-    return tolerance_verdict(s);
+    return with_space_warning(tolerance_verdict(s), s);
 }
 
 /// What is wrong with this host itself comes first, because the catalog may not know it.
@@ -122,6 +134,7 @@ inline html catalog_section(catalog_status const& s) {
                                           {"Without a leader", g.leaderless},
                                           {"Without any replica", g.lost},
                                           {"Weaker than the hosts allow", *g.weakened},
+                                          {"Waiting for disk space", *g.without_room},
                                           {"With a second copy", g.conflicting}})
             if (count != 0) facts += fact("", name, count);
         notes += note_table("Needs an operator", s.troubles);
@@ -215,12 +228,52 @@ inline html placement_section(catalog_status const& s, node_id own, bool has_tls
         rows};
 }
 
+/// Stranded replicas are no warning, because three hosts with three replicas always have them.
+inline html fit_label(payloads::host_space const& s) {
+    if (!s.missing_bytes) return html{"<span class='muted'>Not known</span>"};
+    auto const why = why_data_does_not_fit(s);
+    if (why.empty()) return state_label(severity::good, "Fits elsewhere");
+    return html{"{}<small>{}</small>",
+                state_label(*s.missing_bytes == 0 ? severity::neutral : severity::warning,
+                            "Does not fit elsewhere"),
+                sentence_of(why)};
+}
+
+inline html space_section(catalog_status const& s) {
+    if (!s.leader || !*s.has_margins) return {};
+    auto const cell = [](char const* label, payloads::number bytes) {
+        return html{"<td class='number' data-label='{}'>{}</td>", label,
+                    bytes ? size_text(*bytes) : "?"};
+    };
+    html rows;
+    for (auto const& h : s.hosts) {
+        auto const m = space_message(h, s);
+        rows += html{"<tr><th scope='row'>Host {}</th>{}{}{}{}<td class='address'>{}</td></tr>\n",
+                     h.id.value,
+                     cell("Used", m.used_bytes),
+                     cell("Free", m.free_bytes),
+                     cell("Room", m.room_bytes),
+                     cell("Data", m.replica_bytes),
+                     fit_label(m)};
+    }
+    html heads;
+    for (auto const* const name : {"Used", "Free", "Room", "Data"})
+        heads += html{"<th scope='col' class='number'>{}</th>", name};
+    return html{
+        "<section id='space'><h2>Disk space</h2><p class='muted'>Room is the free space that new "
+        "replicas may use. Data is what a drain would copy.</p><table><thead><tr><th "
+        "scope='col'>Host</th>{}<th scope='col'>Could the others take its "
+        "data?</th></tr></thead>\n<tbody>{}</tbody></table></section>\n",
+        heads, rows};
+}
+
 /// GET /. Without a leader the catalog's figures are old, so the page shows this host's links.
 inline http_response catalog_page(host_status const& own, catalog_status const& s,
                                   std::string const& name, std::size_t groups_max, bool has_tls,
                                   std::string const& program) {
     auto sections = s.leader ? placement_section(s, own.id, has_tls) : hosts_section(own, has_tls);
     sections += catalog_section(s);
+    sections += space_section(s);
     sections += trouble_section(own);
     auto const is_unexplained = [&](link_status const& l) {
         auto const h = std::ranges::find(s.hosts, l.id, &catalog_host::id);

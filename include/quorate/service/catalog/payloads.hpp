@@ -50,6 +50,11 @@ struct group_location {
     text client_address{}, admin_address{};
 };
 
+/// See `catalog_space`. What is unknown is null.
+struct host_space {
+    number used_bytes{}, free_bytes{}, room_bytes{}, replica_bytes{};
+    number missing_bytes{}, stranded{};
+};
 struct listed_host {
     std::uint64_t id = 0;
     text address{}, client_address{}, admin_address{}, zone{};
@@ -58,6 +63,7 @@ struct listed_host {
     bool witness = false, full = false, catalog = false;
     std::uint64_t replicas = 0, stored = 0, leaders = 0, needed_by = 0;
     number sole_copies{};
+    host_space space{};
 };
 struct listed_zone {
     std::string name{};
@@ -71,7 +77,7 @@ struct group_note {
 struct group_counts {
     std::uint64_t creating = 0, live = 0, destroying = 0, destroyed = 0;
     std::uint64_t degraded = 0, leaderless = 0, lost = 0, conflicting = 0, moving = 0;
-    number weakened{};
+    number weakened{}, without_room{};
 };
 
 /// GET /v1/catalog. See `catalog_status`.
@@ -87,6 +93,7 @@ struct catalog_overview {
     group_counts groups{};
     std::uint64_t moves_done = 0, moves_failed = 0, replicas_deleted = 0;
     std::vector<group_note> moves{}, troubles{};
+    flag needs_operator{};
 };
 
 }  // namespace quorate::inline v1::service::payloads

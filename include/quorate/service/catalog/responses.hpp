@@ -12,6 +12,7 @@
 #include <quorate/service/admin/visible_addresses.hpp>
 #include <quorate/service/catalog/payloads.hpp>
 #include <quorate/service/catalog/requests.hpp>
+#include <quorate/service/catalog/space.hpp>
 #include <quorate/service/stream/frames.hpp>
 #include <string>
 #include <string_view>
@@ -42,16 +43,17 @@ inline payloads::catalog_overview to_message(catalog_status const& s) {
         .replicas = s.replicas,
         .dead_after_ms = ms(s.dead_after),
         .groups = {g.creating, g.live, g.destroying, g.destroyed, g.degraded, g.leaderless, g.lost,
-                   g.conflicting, g.moving, if_known(g.weakened)},
+                   g.conflicting, g.moving, if_known(g.weakened), if_known(g.without_room)},
         .moves_done = g.moves_done,
         .moves_failed = g.moves_failed,
         .replicas_deleted = g.replicas_deleted};
+    if (*s.has_margins) m.needs_operator = s.phase == catalog_phase::waiting && *s.needs_operator;
     for (auto const& h : s.hosts)
         m.hosts.push_back({h.id.value, text_or_null(h.address), text_or_null(h.client_address),
                            text_or_null(h.admin_address), text_or_null(h.zone), to_string(h.state),
                            to_string(h.health), ms(h.silent_for), h.witness, h.is_full,
                            h.has_catalog, h.replicas, h.stored, h.leaders, h.needed_by,
-                           if_known(h.sole_copies)});
+                           if_known(h.sole_copies), space_message(h, s)});
     for (auto const& z : s.zones) m.zones.push_back({z.name, z.needed_by, if_known(z.sole_copies)});
     for (auto const& n : s.moves) m.moves.push_back({number_or_null(n.group.value), n.text});
     for (auto const& n : s.troubles) m.troubles.push_back({number_or_null(n.group.value), n.text});

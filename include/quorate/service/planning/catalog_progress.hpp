@@ -10,6 +10,7 @@
 #include <quorate/membership/failure_margin.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/service/catalog/payloads.hpp>
+#include <quorate/service/catalog/space.hpp>
 #include <quorate/service/planning/survey.hpp>
 #include <quorate/service/planning/voters.hpp>
 #include <string>
@@ -25,6 +26,7 @@ struct intent_progress {
     std::string why{};            ///< it is not done
     bool is_stuck = false;        ///< waiting does not help
     std::uint64_t moves = 0;      ///< changes while the autopilot gets on with any work
+    bool needs_operator = false;  ///< it is stuck, unless a host is just joining
 };
 
 /// Null if the catalog does not list it.
@@ -52,6 +54,33 @@ inline intent_progress progress_of_autopilot(payloads::catalog_overview const& a
     return {all.phase == "settled",
             all.groups.creating + all.groups.degraded + all.groups.leaderless, all.text,
             all.phase == "paused", all.moves_done};
+}
+
+/// For `autopilot wait`. Other commands go on, because the trouble may be that of other groups.
+inline intent_progress progress_of_settling(payloads::catalog_overview const& all) {
+    auto p = progress_of_autopilot(all);
+    p.needs_operator = all.needs_operator.value_or(false);
+    if (p.needs_operator) p.why = "it needs an operator: " + p.why;
+    return p;
+}
+
+/// What a dry run tells of emptying a host.
+struct emptying_plan {
+    bool lacks_space = false;
+    std::string text;
+};
+inline emptying_plan plan_emptying(payloads::listed_host const& h) {
+    auto const name = host_name({h.id});
+    auto const why = why_data_does_not_fit(h.space);
+    if (h.space.missing_bytes.value_or(0) != 0)
+        return {true, "the data of " + name + " would not fit: " + why +
+                          "; add a host or disk space first"};
+    auto text = count_text(h.replicas) + " would be moved from " + name +
+                " to hosts that the autopilot chooses";
+    if (!why.empty()) text += "\nWARNING: this would not finish, because " + why;
+    else if (!h.space.missing_bytes && h.replicas != 0)
+        text += "\nWARNING: the catalog cannot tell whether they would fit";
+    return {false, std::move(text)};
 }
 
 /// Why the disk of a host that is down may still be needed; empty if it is not. The catalog learns

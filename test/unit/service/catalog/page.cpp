@@ -63,4 +63,22 @@ BOOST_FIXTURE_TEST_CASE(texts_of_other_hosts_stay_text, two_zones) {
     BOOST_TEST((shows(html_text("<script>").c_str()) && !shows("<script")));
 }
 
+BOOST_FIXTURE_TEST_CASE(data_that_would_not_fit_is_a_warning, two_zones) {
+    BOOST_TEST(!shows("Disk space"));  // an older leader
+    all.has_margins = true;
+    auto& space = *all.hosts[0].space;
+    space = {.capacity_bytes = 100ULL << 30U, .free_bytes = 30ULL << 30U};
+    BOOST_TEST((shows("'Used'>70 GiB") && shows("'Free'>30 GiB") && shows("'Free'>?")));
+    BOOST_TEST(!shows("elsewhere"));
+    space.has_forecast = true;
+    BOOST_TEST(shows("Fits elsewhere"));
+    space.stranded = 2;
+    BOOST_TEST(
+        (shows("2 replicas need a further host") && verdict_of(all).severity == severity::good));
+    space.missing_bytes = 12U << 20U;
+    BOOST_TEST((shows("others lack 12 MiB") && verdict_of(all).severity == severity::warning));
+    all.is_complete = false;
+    BOOST_TEST(!shows("elsewhere"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
