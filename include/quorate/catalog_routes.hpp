@@ -4,8 +4,10 @@
 #define QUORATE_CATALOG_ROUTES_HPP
 
 #include <memory>
+#include <quorate/cataloging/options.hpp>
 #include <quorate/cataloging/request.hpp>
 #include <quorate/service/catalog/catalog_service.hpp>
+#include <quorate/service/process/client_limit.hpp>
 #include <utility>
 
 namespace quorate::inline v1 {
@@ -24,7 +26,8 @@ inline std::shared_ptr<service::catalog_opener const> catalog_routes(
     auto open = [handle = std::move(handle)](service::catalog_port_options port) {
         return std::make_shared<service::catalog_service>(handle, std::move(port))->functions();
     };
-    return std::make_shared<service::catalog_opener>(service::catalog_opener{std::move(open)});
+    return std::make_shared<service::catalog_opener>(
+        service::catalog_opener{std::move(open), service::link_descriptors(cataloging::hosts_max)});
 }
 /// The same for a `quorate::catalog`.
 template <class Catalog>

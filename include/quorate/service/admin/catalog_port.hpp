@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_ADMIN_CATALOG_PORT_HPP
 #define QUORATE_SERVICE_ADMIN_CATALOG_PORT_HPP
 
+#include <cstddef>
 #include <functional>
 #include <quorate/hosting/status.hpp>
 #include <quorate/observers/exposition.hpp>
@@ -49,6 +50,7 @@ struct catalog_port_options {
 /// The result of `catalog_routes`.
 struct catalog_opener {
     std::function<catalog_port(catalog_port_options)> open;
+    std::size_t descriptors = 0;  ///< that clients must leave for the links to all hosts
 };
 
 }  // namespace quorate::inline v1::service

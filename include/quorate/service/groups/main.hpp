@@ -31,6 +31,8 @@ int run_host_program(host_program<Policies> const& program, program_names const&
         if (code != 0 || !o.members.empty()) return code;
     }
     if (program.is_durable) raise_open_files_limit();  // each replica has a database
+    // Twice what the links need, because clients get at least half of all.
+    else raise_open_files_limit(2 * link_descriptors(cataloging::hosts_max));
     auto const place = place_of(o);
     auto const disk_threads = 2 * limits.snapshot_jobs_max + 2;
     return serving_process<served_host<Policies>>{names,        o,       place, log,

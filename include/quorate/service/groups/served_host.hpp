@@ -58,7 +58,9 @@ public:
     host_program<Policies> const& program() const { return program_; }
     /// For the links, and for a database in each replica of a durable machine.
     std::size_t descriptors() const {
-        return program_.is_durable ? open_files_limit() / 2 : cataloging::hosts_max;
+        if (program_.is_durable) return open_files_limit() / 2;
+        // An operator who sets --maxclients may have far fewer hosts.
+        return link_descriptors(cataloging::hosts_max / (flags_.process.clients_max == 0 ? 1 : 4));
     }
     host_options<Policies> make_options(worker_pool::executor_type const& disk) {
         auto h = service::host_options_of(flags_, limits_, process_.place());

@@ -317,9 +317,10 @@ inline failure open_machine_port(port_owner owner, served_nodes nodes, machine_t
     for (auto const& origin : o.origins)
         if (auto bad = refuse_origin(origin); !bad.empty())
             return {errc::option_invalid, "server_options::origins: " + bad};
-    if (auto bad =
-            limit_clients(o.limits.connections_max, open_files_limit(), reserved_descriptors({}, 0),
-                          http.connections_max, "server_limits::connections_max");
+    auto const for_links = o.catalog && o.limits.connections_max == 0 ? o.catalog->descriptors : 0;
+    if (auto bad = limit_clients(o.limits.connections_max, open_files_limit(),
+                                 reserved_descriptors({}, for_links), http.connections_max,
+                                 "server_limits::connections_max");
         !bad.empty())
         return {errc::option_invalid, std::move(bad)};
     bool const needs_credentials = !o.access.empty();

@@ -26,6 +26,10 @@ inline std::size_t reserved_descriptors(process_options const& o, std::size_t ow
            monitor_connections_max + for_admin + own + 32;
 }
 
+/// What the links between this many hosts take at each of them: a connection for messages and one
+/// for snapshots, in both directions.
+constexpr std::size_t link_descriptors(std::size_t hosts) { return 4 * hosts; }
+
 /// How many descriptors this process may have open; 0 if the system does not report it. Windows has
 /// no such limit for sockets, so there it is 65,536.
 inline std::size_t open_files_limit() {
@@ -37,12 +41,13 @@ inline std::size_t open_files_limit() {
 #endif
 }
 
-/// Raises that limit as far as the system allows.
-inline void raise_open_files_limit() {
+/// Raises that limit by `more`, or as far as the system allows.
+inline void raise_open_files_limit([[maybe_unused]] std::size_t more = ~std::size_t{0}) {
 #ifndef _WIN32
     ::rlimit files{};
     if (::getrlimit(RLIMIT_NOFILE, &files) != 0) return;
-    files.rlim_cur = files.rlim_max;
+    files.rlim_cur =
+        more < files.rlim_max - files.rlim_cur ? files.rlim_cur + more : files.rlim_max;
     ::setrlimit(RLIMIT_NOFILE, &files);
 #endif
 }
