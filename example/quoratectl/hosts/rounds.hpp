@@ -57,6 +57,7 @@ public:
             bool const lists_all = groups.rounds() == 0 && needs_all_groups(request_.verb);
             auto seen = hosts_.look(lists_all ? group_set::all() : request_.groups);
             if (request_.verb == host_verb::backup) add_live_groups(seen);
+            else check_conflicts(seen);
             // Surveys take at most half of the hosts' time.
             auto const pause = std::max<steady::duration>(200ms, steady::now() - began);
             auto plan = plan_of(request_, seen, groups.placed());
@@ -92,6 +93,15 @@ private:
     void add_live_groups(survey& seen) {
         if (auto now = live_groups(own_, seen)) live_ = std::move(now);
         seen.live = live_;
+    }
+    /// A replica that cannot start may be a suspended copy, unless the catalog knows of none.
+    void check_conflicts(survey& seen) const {
+        auto const is_in_doubt = [](auto const& each) {
+            return std::ranges::any_of(each.second.replicas, &seen_replica::cannot_start);
+        };
+        if (seen.reports("joining") || std::ranges::none_of(seen.groups, is_in_doubt)) return;
+        auto const all = overview_of(own_, seen);
+        seen.has_no_conflicts = all && all->complete && all->groups.conflicting == 0;
     }
     /// A backup must end although groups are created all the time.
     void admit_no_more() {

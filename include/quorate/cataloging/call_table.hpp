@@ -103,7 +103,7 @@ private:
     }
     /// A replica that knows no leader may be outdated, so it is only the last resort.
     static std::optional<reply> take_location(entry& e, reply const& r) {
-        if (r.host) e.found = r.host;
+        if (r.host && (r.changed != 0 || e.asked.hosts.empty())) e.found = r.host;
         if (!(r.host && r.changed != 0) && !e.unanswered.empty()) return std::nullopt;
         return reply{.host = e.found};
     }

@@ -78,6 +78,7 @@ public:
                 return h.address;
         return local;
     }
+    replica_report describe(group_id group) const { return agent_.describe(group); }
     void on_replica(group_id group) { agent_.on_replica(group); }
     /// See `catalog_hooks::refuse`.
     failure refuse(group_id group) const {

@@ -31,7 +31,9 @@ enum class verb : std::uint8_t {
     // The host that is asked carries out the others itself.
     adopt,    ///< `members` are further hosts to survey, and `hosts` are gone
     rebuild,  ///< the same, perhaps with a backup
-    locate,   ///< finds another host with a replica of the first of `groups`
+    /// Finds another host with a replica of the first of `groups`. If `hosts` has this host, it
+    /// finds only a member that knows a leader of the same group as this host's replica.
+    locate,
 };
 inline bool is_known(verb v) { return v <= verb::locate; }
 
@@ -43,7 +45,7 @@ struct request {
     std::vector<first_member> members{};
     std::vector<node_id> hosts{};
     host_state state = host_state::active;
-    std::vector<std::byte> bytes{};  ///< the encoded quorum system, or the backup
+    std::vector<std::byte> bytes{};  ///< the encoded quorum system, the backup, or a UUID to locate
     bool force = false;
     bool plan = false;   ///< only check the request, and count what it would change
     bool waits = false;  ///< `create` and `destroy` complete only when no group remains

@@ -248,8 +248,10 @@ private:
         auto const node =
             c.what.groups.empty() ? nullptr : host().board.find({c.what.groups.front().first});
         auto const s = node ? node->status() : node_status{};
-        bool const serves =
-            s.state == run_state::running && !s.witness && !s.removed && !s.members.empty();
+        bool const is_wanted =
+            c.what.bytes.empty() || (c.what.bytes == encode_value(s.cluster) && s.leader != from);
+        bool const serves = is_wanted && s.state == run_state::running && !s.witness &&
+                            !s.removed && !s.members.empty();
         out_.messages.emplace_back(from, answer{c.id,
                                                 verb::locate,
                                                 {.changed = s.leader && !s.joining ? 1U : 0U,
@@ -535,11 +537,25 @@ private:
             if (auto bad = begin_founding(id, r)) finish(id, {std::move(bad)});
             return;
         }
+        if (r.what == verb::locate && !r.hosts.empty()) return locate_copy(id, std::move(r));
         if (!member_->has_catalog() || member_->bound().has_yielded())
             return finish(id, {{errc::no_configuration, status().text}});
         if (r.what == verb::locate)
             calls_.add_search(id, std::move(r), linked_servers(), now(), out_);
         else calls_.add(id, std::move(r), now(), is_patient, member_->leader(), out_);
+        run();
+    }
+    /// Needs no catalog. Release d70280c1 ignores the UUID, so only the replica's members are
+    /// asked, and none for a suspended copy (rule: drop-spares-members).
+    void locate_copy(std::uint64_t id, request r) {
+        auto const own = member_->describe({r.groups.front().first});
+        auto const linked = linked_servers();
+        std::set<node_id> members;
+        for (auto const& s : own.seats)
+            if (own.state != replica_state::suspended && linked.contains(s.who.id))
+                members.insert(s.who.id);
+        r.bytes = encode_value(own.cluster);
+        calls_.add_search(id, std::move(r), std::move(members), now(), out_);
         run();
     }
     std::set<node_id> linked_servers() const {

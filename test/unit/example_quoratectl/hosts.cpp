@@ -415,6 +415,9 @@ BOOST_FIXTURE_TEST_CASE(only_a_replica_with_the_same_writes_is_a_copy, four_host
     BOOST_TEST(plan("drop 1") == "1 drop from host 3 by force");
     seen.hosts.at({1}).catalog = "paused";  // it may have suspended a recovered copy
     BOOST_TEST((plan("drop 1") == "1 fails" && plan("remove 1 3") == "1 fails"));
+    seen.has_no_conflicts = true;
+    BOOST_TEST(plan("drop 1") == "1 drop from host 3");
+    BOOST_TEST(plan("drop 1 force") == "1 drop from host 3 by force");
     replica(1, 0).leads = false;
     replica(1, 0).state = replica(1, 0).trouble = "stopped";
     BOOST_TEST(plan("drop 1 on 1") == "1 drop from host 1");

@@ -35,6 +35,8 @@ struct catalog_port {
     std::function<void(observers::exposition&)> put_metrics;
     std::function<http_response(host_status const&, bool is_local_client)> page;
     std::function<void()> finish;  ///< ends all waits
+    /// Asks the other members of this host's replica whether their group has a leader.
+    std::function<void(group_id, callback<bool>)> find_leader;
 };
 
 /// What the catalog's routes need to know of their port.

@@ -99,16 +99,26 @@ inline bool may_have_newest_writes(hosting::replica_status const& replica) {
     return false;
 }
 
+/// Whether the replica has stopped, and only its other members can tell that it is not needed.
+inline bool needs_other_leader(hosting::replica_status const& replica,
+                               std::span<link_status const> links) {
+    auto const found = hosting::trouble_of(replica, links);
+    return found && found->what == trouble::stopped && is_last_copy(replica, links);
+}
+
 /// The answer to a request to drop a replica, or nothing if the host is to do it. A member's
 /// replica holds votes and writes that its group counts on (rule: drop-spares-members).
+/// `has_other_leader`: another host leads the same group, and so has all its committed writes.
 inline std::optional<cluster_answer> decide_drop(removal_request r,
                                                  hosting::replica_status const& replica,
-                                                 std::span<link_status const> links) {
+                                                 std::span<link_status const> links,
+                                                 bool has_other_leader = false) {
     auto const name = "the replica of " + group_name(replica.group);
     auto const found = hosting::trouble_of(replica, links);
     bool const seems_orphan = found && found->what == trouble::orphan;
     bool const is_stopped = found && found->what == trouble::stopped;
-    if ((is_stopped || seems_orphan) && !r.force && is_last_copy(replica, links))
+    bool const may_be_last = !has_other_leader && is_last_copy(replica, links);
+    if ((is_stopped || seems_orphan) && !r.force && may_be_last)
         return cluster_answer{answer_kind::refused, errc::configuration_invalid,
                               name +
                                   " may be the group's last copy; use force only if the group was "
@@ -137,7 +147,7 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
     if (!r.plan) return std::nullopt;
     auto text = "delete " + name + " from this host\n";
     if (!is_unused) text += "WARNING: " + risk + "\n";
-    else if (is_last_copy(replica, links)) text += "WARNING: this may be the group's last copy\n";
+    else if (may_be_last) text += "WARNING: this may be the group's last copy\n";
     return cluster_answer{answer_kind::planned, errc::ok, std::move(text)};
 }
 

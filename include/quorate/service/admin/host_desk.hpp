@@ -148,7 +148,21 @@ private:
         auto const replica = host_.replica(group);
         if (!replica) return call.respond(missing_group_response(host_.why_missing(group)));
         auto const done = begin_change(call, r.plan, r.force ? "drop force" : "drop");
-        if (auto const a = decide_drop(r, *replica, status.links)) return done(*a);
+        if (r.force || !catalog_ || !needs_other_leader(*replica, status.links))
+            return end_drop(group, decide_drop(r, *replica, status.links), done);
+        catalog_->find_leader(
+            group, on_strand<bool>(*this, [=](host_desk& self, bool is_found) {
+                auto const now = self.host_.replica(group);
+                if (!now)
+                    return done({answer_kind::try_again, errc::not_running,
+                                 "the replica was deleted or closed meanwhile; try again"});
+                self.end_drop(group, decide_drop(r, *now, self.host_.status().links, is_found),
+                              done);
+            }));
+    }
+    void end_drop(group_id group, std::optional<cluster_answer> const& decided,
+                  callback<cluster_answer const&> const& done) {
+        if (decided) return done(*decided);
         host_.drop(group, on_strand<error_code>(*this, [=](host_desk&, error_code const& ec) {
                        done(drop_answer(group, ec));
                    }));

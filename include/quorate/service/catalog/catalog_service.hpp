@@ -47,7 +47,8 @@ public:
             },
             [this](observers::exposition& out) { observers::put_catalog(out, catalog_.status()); },
             [this](host_status const& own, bool is_local) { return page(own, is_local); },
-            [this] { finish(); }};
+            [this] { finish(); },
+            [this](group_id g, callback<bool> const& done) { find_leader(g, done); }};
     }
 
 private:
@@ -162,6 +163,13 @@ private:
                 done(r.error ? catalog_refusal(r.error, true) : destruction_answer(group, {}, {}));
             });
         });
+    }
+
+    void find_leader(group_id group, callback<bool> const& done) {
+        submit({.what = verb::locate,
+                .groups = group_set::only(group).ranges(),
+                .hosts = {port_.host.status().id}},
+               [done](reply const& found) { done(static_cast<bool>(found.host)); });
     }
 
     bool refer(misplaced_request const& r, http_responder const& respond) {

@@ -22,7 +22,7 @@ inline bool deletes_all_copies(step const& s, seen_group const& group, survey co
         auto const& deleted = *group.on(id);
         auto const is_copy = [&](seen_replica const& r) {
             // A replica that cannot start shows no cluster. A catalog suspends those of another.
-            if (!deleted.cluster) return r.leads && !seen.has_catalog();
+            if (!deleted.cluster) return r.leads && (!seen.has_catalog() || seen.has_no_conflicts);
             return r.cluster == deleted.cluster && (r.leads || deleted.commit <= r.commit);
         };
         return has_data(deleted) && std::ranges::none_of(group.replicas, [&](auto const& r) {
@@ -39,8 +39,9 @@ inline bool is_stopped_server(node_id id, seen_group const& group) {
 }
 
 /// Whether the replica has stopped, and its host cannot tell that another host has its data.
-inline bool needs_force_at_host(node_id id, seen_group const& group) {
+inline bool needs_force_at_host(node_id id, seen_group const& group, survey const& seen) {
     auto const& r = *group.on(id);
+    if (r.cannot_start() && seen.has_catalog()) return false;  // the host asks the members itself
     auto const has_copy = [&](node_id other) { return other != id && group.on(other); };
     return is_stopped_server(id, group) ||
            (r.trouble == "stopped" && std::ranges::none_of(r.members, has_copy));
@@ -100,7 +101,10 @@ inline void plan_drop(host_request const& request, survey const& seen, group_id 
                (deletes_all && (r.trouble == "stopped" || r.is_empty()));
     };
     s.force = drops_any || (request.force && std::ranges::all_of(s.at, is_idle));
-    auto const needs_force = [&](node_id id) { return needs_force_at_host(id, group); };
+    auto const needs_force = [&](node_id id) {
+        return needs_force_at_host(id, group, seen) ||
+               (request.force && group.on(id)->cannot_start());
+    };
     if (std::ranges::all_of(s.at, needs_force)) s.force = true;
     if (!s.at.empty()) return plan.steps.push_back(std::move(s));
     if (keeps_one && request.groups.count() == 1)

@@ -501,7 +501,7 @@ private:
         // If its former partners have left too, its host takes it for the last copy.
         else if (!guide.is_changing && (old.is_abandoned() || old.is_empty()))
             s.force = (!old.runs() && is_stranded(old, group, seen_)) ||
-                      needs_force_at_host(old.host, group);
+                      needs_force_at_host(old.host, group, seen_);
         else
             return plan_.wait(g, host_name(old.host) +
                                      " is no longer a member, but has not yet deleted its replica");

@@ -80,6 +80,7 @@ struct seen_replica {
     bool runs() const { return state == "running"; }
     /// It waits for its group to be created, or to admit it.
     bool is_empty() const { return state == "waiting"; }
+    bool cannot_start() const { return trouble == "stopped" && !cluster; }
     bool is_abandoned() const { return trouble == "orphan" || trouble == "stopped"; }
     bool has_member(node_id id) const { return std::ranges::count(members, id) != 0; }
     bool has_witness(node_id id) const { return std::ranges::count(witnesses, id) != 0; }
@@ -170,6 +171,7 @@ struct survey {
     /// Why this survey must not be used, and another one would be no better; usually empty.
     std::string refusal{};
     std::optional<group_set> live{};  ///< all groups, if a catalog has listed them
+    bool has_no_conflicts = false;    ///< a catalog has confirmed that no number has two groups
 
     bool has_catalog() const {
         return std::ranges::any_of(hosts, [](auto const& h) { return !h.second.catalog.empty(); });

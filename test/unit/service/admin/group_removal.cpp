@@ -51,6 +51,7 @@ BOOST_AUTO_TEST_CASE(a_last_copy_is_dropped_only_by_force) {
     std::vector<quorate::link_status> const down{{{9}, "h:9", false, {}}};
     BOOST_TEST(decide_drop({}, replica, down).has_value());
     BOOST_TEST(decide_drop({}, {.group = {7}, .why_not = "it is suspended"}, {}).has_value());
+    BOOST_TEST(!decide_drop({}, {.group = {7}, .why_not = "it is damaged"}, {}, true));
     replica.absent = {{9}};
     BOOST_TEST((decide_drop({}, replica, {}).value().kind == answer_kind::refused));
     BOOST_TEST(!decide_drop({.force = true}, replica, {}));
