@@ -19,7 +19,6 @@
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/driver/calls/engine_access.hpp>
 #include <quorate/driver/calls/initiations.hpp>
-#include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/fwd.hpp>
@@ -146,6 +145,15 @@ auto proposer_of(Node& n) {
     }
 }
 
+/// Returns a function that tells whether this node is a witness. Lifetimes are as in `proposer_of`.
+template <class Node>
+auto witness_test_of(Node& n) {
+    if constexpr (is_library_node<Node>)
+        return [engine = retries::engine_of(n)] { return engine->status().witness; };
+    else if constexpr (requires { n.status().witness; }) return [&n] { return n.status().witness; };
+    else return [] { return false; };
+}
+
 /// A composed operation that proposes what its steps say until they, or the time, end. It completes
 /// with a `Wanted`.
 template <class Node, class Steps, class Wanted>
@@ -158,6 +166,7 @@ struct repeated_write {
     struct pause_over {};
 
     decltype(retries::proposer_of(std::declval<Node&>())) propose;
+    decltype(retries::witness_test_of(std::declval<Node&>())) is_witness;
     Steps steps;
     instant deadline;
     std::unique_ptr<timer_type> timer;
@@ -223,7 +232,7 @@ private:
         if (!most) return false;
         if (*most == duration{}) return (*this)(self), true;
         // Every try goes to the same node, and a witness refuses them all.
-        if (why == errc::not_leader && message_of(why) == driver::witness_refusal) {
+        if (why == errc::not_leader && is_witness()) {
             steps.give_up(why);
             return false;
         }
@@ -248,7 +257,8 @@ auto start(Node& node, Steps steps, time_limit patience, Token&& token) {
     auto const executor = node.get_executor();
     clocks::steady clock;
     return boost::asio::async_compose<Token, typename driver::propose_signature<Wanted>::type>(
-        operation{retries::proposer_of(node), std::move(steps), clock.now() + patience.value,
+        operation{retries::proposer_of(node), retries::witness_test_of(node), std::move(steps),
+                  clock.now() + patience.value,
                   std::make_unique<typename operation::timer_type>(executor),
                   static_cast<std::uint64_t>(clock.now().time_since_epoch().count())},
         token, executor);
