@@ -15,7 +15,8 @@ namespace quorate::inline v1::backups {
 
 /// The options of `async_take_all`.
 struct take_all_options {
-    /// How many groups are woken and save their states at a time. At least 1.
+    /// How many groups are woken and save their states at a time. At least 1. Fewer do if the
+    /// disk lacks the space.
     std::uint32_t groups_at_once = 8;
     /// How long one group is retried while it has no leader, is overloaded or does not run. It is
     /// checked between attempts, each of which may wait for `leader_wait`, and for as long as the

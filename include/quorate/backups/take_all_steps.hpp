@@ -72,6 +72,7 @@ private:
 
     struct slot {
         group_id group;  ///< none while the slot is free
+        bool is_retired = false;
         unsigned attempts = 0;
         instant deadline{};
         boost::asio::cancellation_signal signal;
@@ -110,7 +111,7 @@ private:
     void go_on() {
         if (!op_) return;
         for (auto& s : slots_)
-            while (!failed_ && !s.group && next_ < todo_.size()) {
+            while (!failed_ && !s.group && !s.is_retired && next_ < todo_.size()) {
                 s.group = todo_[next_++];
                 s.attempts = 0;
                 s.deadline = clock_.now() + options_.patience.value;
@@ -158,6 +159,12 @@ private:
             return retry(s, errc::no_leader,
                          "the group is still being created or moved; if that was abandoned, drop "
                          "this replica");
+        // The disk may have room for fewer groups at a time (rule: copies-reserve-their-bytes).
+        if (ec == errc::store_full && 1 < std::ranges::count(slots_, false, &slot::is_retired)) {
+            s.is_retired = true;
+            todo_[--next_] = s.group;
+            return release(s);
+        }
         if (ec) return retry(s, static_cast<errc>(ec.value()), message_of(ec));
         s.state = std::move(state);
         taken_.push_back(&s);
@@ -167,8 +174,10 @@ private:
         return node && node->status().state == run_state::waiting;
     }
     void retry(slot& s, errc code, std::string const& why) {
-        // A replica that does not run may be starting, or about to be dropped.
-        bool const may_pass = code == errc::not_running || code == errc::store_shortage;
+        // A replica that does not run may be starting, or about to be dropped. The previous
+        // group's copy may still be on the disk.
+        bool const may_pass = code == errc::not_running || code == errc::store_shortage ||
+                              (code == errc::store_full && s.attempts == 0);
         auto const pause = pause_before_retry(may_pass ? errc::no_leader : code,
                                               repeatable::counts_once, s.attempts++);
         if (!pause || s.deadline < clock_.now() + *pause) {

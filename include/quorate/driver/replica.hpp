@@ -598,9 +598,13 @@ private:
         }
         if constexpr (requires { store.expect_snapshot(std::uint64_t{}); })
             store.expect_snapshot(snapshots_.bytes_needed());
-        if constexpr (measures_disk) ask_for_smaller_snapshot(space_.room() / 2);
-        else if constexpr (requires { store.snapshot_room(); })
-            ask_for_smaller_snapshot(store.snapshot_room());
+        if constexpr (measures_disk) {
+            snapshots_.reserve_from(space_);
+            ask_for_smaller_snapshot(space_.room() / 2);
+        } else if constexpr (requires { store.shared_space(); }) {
+            snapshots_.reserve_from(store.shared_space());
+            ask_for_smaller_snapshot(store.shared_space().room() / 8);  // other groups ask too
+        }
     }
     void decline_if_stuck(bool is_at_limit) {
         auto const progress =

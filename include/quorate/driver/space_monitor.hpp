@@ -10,6 +10,8 @@
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/driver/calls/compaction_need.hpp>
+#include <quorate/errc.hpp>
+#include <quorate/failure.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <string>
@@ -19,8 +21,22 @@
 
 namespace quorate::inline v1::driver {
 
-/// Decides when to measure the free space of a disk, and what the result means
-/// (rule: limits-reject-before-the-append). Only `measure` runs outside the owner's strand.
+/// What a copy of a whole state does to the used space in the end.
+enum class copy_kind : std::uint8_t {
+    shrinking,  ///< it replaces a larger state
+    temporary,  ///< it is deleted after use, or replaces another copy
+    added,      ///< it is the first state of a replica
+};
+
+[[gnu::cold]] inline failure lack_of_space(std::uint64_t missing_bytes) {
+    return {errc::store_full,
+            codecs::concat({"the disk lacks ", ((missing_bytes - 1) >> 20U) + 1,
+                            " MiB for a copy of the state; free space or enlarge the disk"})};
+}
+
+/// Decides when to measure the free space of a disk, what the result means
+/// (rule: limits-reject-before-the-append), and which copies of states fit
+/// (rule: copies-reserve-their-bytes). Only `measure` runs outside the owner's strand.
 class space_monitor {
 public:
     /// See `node_options::disk_reserve_bytes`.
@@ -30,8 +46,15 @@ public:
     /// Whether to measure now. `written` counts all bytes that were given to the log.
     bool is_due(instant now, std::uint64_t written) const {
         if (reserve_max_ == 0 || is_measuring_) return false;
-        return due_at_ <= now || std::max(reserve_ / 8, mebibyte) <= written - written_;
+        return due_at_ <= now ||
+               std::max(reserve_ / 8, mebibyte) <= written - written_ + unmeasured_;
     }
+    /// Returns what `measurements` will be once the disk was measured after this call.
+    std::uint64_t measure_soon() {
+        due_at_ = instant::min();
+        return measurements_ + (is_measuring_ ? 2 : 1);
+    }
+    std::uint64_t measurements() const { return measurements_; }
     /// When an idle node must measure again, to notice that space was freed.
     instant deadline(instant now) const {
         return disk_level::low <= status_.level && now < due_at_ ? due_at_ : instant::max();
@@ -44,6 +67,8 @@ public:
         due_at_ = now + std::chrono::seconds{1};
         written_ = written;
         snapshot_bytes_ = snapshot_bytes;
+        copies_before_ = copies_;
+        unmeasured_before_ = unmeasured_;
     }
     /// Call between `begin` and `end`. `free_space()` may block; if it throws, the space is
     /// unknown.
@@ -59,12 +84,16 @@ public:
     /// not counted both as used and as needed.
     std::string end(std::uint64_t snapshot_bytes) {
         is_measuring_ = false;
+        ++measurements_;
         auto const before = status_.level;
         status_ = {};
+        unmeasured_ -= unmeasured_before_;
         capacity_ = found_ ? found_->capacity : 0;
         if (found_) {
             reserve_ = std::min(reserve_max_, found_->capacity / 4);
-            auto const snapshots = std::min(snapshot_bytes_, snapshot_bytes);
+            snapshot_bytes_ = std::min(snapshot_bytes_, snapshot_bytes);
+            // Temporary copies occupy the room that is kept for them.
+            auto const snapshots = excess(snapshot_bytes_, std::max(copies_before_, copies_));
             status_ = {level_of(found_->available, snapshots), found_->available,
                        reserve_ + snapshots};
         }
@@ -84,7 +113,7 @@ public:
     /// The bytes that snapshots may take without endangering the log.
     std::uint64_t room() const {
         if (status_ == disk_status{}) return ~std::uint64_t{0};
-        return status_.available_bytes - std::min(status_.available_bytes, reserve_ / 4);
+        return excess(status_.available_bytes, reserve_ / 4);
     }
     /// `log_bytes` counts entries that the needed space does not include. Compacting a tiny log
     /// and state would free nothing, because a log is removed file by file.
@@ -95,9 +124,48 @@ public:
         return is_useful ? compaction_need::soon : compaction_need::none;
     }
 
+    // ---- reservations
+
+    /// How much more space another copy of this size needs; 0 if it fits, or the space is unknown.
+    std::uint64_t missing(std::uint64_t bytes, copy_kind kind) const {
+        if (capacity_ == 0 || bytes == 0) return 0;
+        return excess(bytes + reserved_ + unmeasured_ + kept_free(bytes, kind),
+                      status_.available_bytes);
+    }
+    /// The most that another copy can write, whatever its estimate.
+    std::uint64_t usable() const { return excess(writable(), reserved_ + unmeasured_); }
+    /// How many of these reserved bytes the log or other programs have taken since.
+    std::uint64_t overrun(std::uint64_t bytes) const { return excess(bytes, writable()); }
+    /// Changes the caller's `share` of the bytes that will still be written. What it gives up may
+    /// have been written, and so counts as used until the next measurement.
+    void set_reserved(std::uint64_t& share, std::uint64_t bytes) {
+        unmeasured_ += excess(share, bytes);
+        reserved_ = reserved_ - share + bytes;
+        share = bytes;
+    }
+    /// Changes the caller's `share` of the written bytes that will be deleted after use.
+    void set_copies(std::uint64_t& share, std::uint64_t bytes) {
+        copies_ = copies_ - share + bytes;
+        share = bytes;
+    }
+    std::uint64_t reserved() const { return reserved_; }
+    std::uint64_t copies() const { return copies_; }
+
 private:
     static constexpr std::uint64_t mebibyte = 1U << 20U;
 
+    static std::uint64_t excess(std::uint64_t a, std::uint64_t b) { return a < b ? 0 : a - b; }
+    /// Even an exhausted disk has some room, or it could never compact its log.
+    std::uint64_t writable() const { return std::max(room(), status_.available_bytes / 8 * 7); }
+    /// A few copies at a time may use the reserve, so that a full disk can be backed up and
+    /// drained. Further ones must not make the disk low, nor a new replica make it full.
+    std::uint64_t kept_free(std::uint64_t bytes, copy_kind kind) const {
+        if (kind == copy_kind::added) return status_.needed_bytes;
+        auto const others = reserved_ + copies_;
+        bool const is_among_few =
+            others == 0 || others + bytes <= std::max(snapshot_bytes_, reserve_ / 8);
+        return kind == copy_kind::shrinking || is_among_few ? reserve_ / 4 : 2 * reserve_;
+    }
     disk_level level_of(std::uint64_t available, std::uint64_t snapshots) const {
         if (available < reserve_ / 4) return disk_level::exhausted;
         if (available < reserve_ + snapshots) return disk_level::full;
@@ -118,7 +186,13 @@ private:
 
     std::uint64_t reserve_max_;
     std::uint64_t reserve_;  ///< less than `reserve_max_` on a small disk
+    std::uint64_t measurements_ = 0;
+    std::uint64_t reserved_ = 0;
+    std::uint64_t copies_ = 0;
+    std::uint64_t unmeasured_ = 0;  ///< bytes of copies that `status_` may not include
     // As of the last `begin`.
+    std::uint64_t copies_before_ = 0;
+    std::uint64_t unmeasured_before_ = 0;
     std::uint64_t written_ = 0;
     std::uint64_t snapshot_bytes_ = 0;
     instant due_at_ = instant::min();

@@ -61,7 +61,8 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
     if (s.leader) {
         if (!lacking && old_address) return add(trouble::degraded, has_moved);
         if (!lacking && is_lagging(s))
-            return add(trouble::lagging, [] {
+            return add(trouble::lagging, [&]() -> std::string {
+                if (s.snapshots.failure.code == errc::store_full) return s.snapshots.failure.text;
                 return "the replica is catching up with its group; wait before you stop another "
                        "host";
             });

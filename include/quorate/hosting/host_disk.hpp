@@ -33,6 +33,7 @@ public:
         : files_{files}, directory_{std::move(directory)}, watch_{reserve_bytes} {}
 
     driver::space_monitor const& watch() const { return watch_; }
+    driver::space_monitor& watch() { return watch_; }
 
     /// The replica's next snapshot will take about so many bytes. The reserve covers small ones.
     void expect_snapshot(group_id group, std::uint64_t bytes) {

@@ -110,8 +110,8 @@ public:
         if (std::exchange(expected_mebibytes_, mebibytes) != mebibytes)
             log_->space_.expect_snapshot(image_->group, bytes);
     }
-    /// The bytes that a received snapshot may take on a full disk, which other groups use too.
-    std::uint64_t snapshot_room() const { return log_->space().room() / 8; }
+    /// The monitor of the disk that all groups share.
+    auto& shared_space() { return log_->space_.watch(); }
 
     /// It does not change the image, which cleaning may be reading on the strand. So a log that
     /// begins anew is only reported here, and staged before everything else. If a crash comes

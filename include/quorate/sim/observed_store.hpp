@@ -195,10 +195,10 @@ public:
     {
         return inner_.quota();
     }
-    std::uint64_t snapshot_room() const
+    auto& shared_space()
         requires is_shared
     {
-        return inner_.snapshot_room();
+        return inner_.shared_space();
     }
 
 private:

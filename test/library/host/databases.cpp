@@ -11,10 +11,12 @@
 #include <quorate/backups/restore_host.hpp>
 #include <quorate/backups/salvage_group.hpp>
 #include <quorate/backups/take.hpp>
+#include <quorate/backups/take_all.hpp>
 #include <stdexcept>
 #include <string>
 #include <thread>
 #include "fleet.hpp"
+#include "small_disk.hpp"
 
 /// Replicas whose state machines have a database with `sync_commits`.
 BOOST_AUTO_TEST_SUITE(host_databases)
@@ -34,7 +36,8 @@ struct storage {
     std::map<std::string, state> committed;  ///< by directory
     std::map<std::string, state> synced;
     std::atomic<int> saves = 0;
-    std::atomic<int> slow_mebibytes = 0;  ///< that each save adds, at two per second
+    std::atomic<int> slow_mebibytes = 0;   ///< that each save adds, at two per second
+    std::atomic<std::size_t> padding = 0;  ///< bytes that each state has besides
     std::atomic<int> interrupted_loads = 0;
     std::atomic<bool> interrupts_loads = false;  ///< right after their commit
     std::atomic<bool> fails_syncs = false;
@@ -74,7 +77,7 @@ public:
         std::lock_guard const lock{storage_->guard};
         storage_->synced[directory_] = storage_->committed[directory_] =
             last_.at.at.index ? last_ : storage_->committed[directory_];
-        return 4321;
+        return 4321 + storage_->padding;
     }
 
     struct frozen {
@@ -88,6 +91,7 @@ public:
                 std::this_thread::sleep_for(500ms);
                 out.text(std::string(1U << 20U, 'x'));
             }
+            if (of->padding != 0) out.text(std::string(of->padding, 'x'));
             out.text("");
         }
     };
@@ -301,5 +305,38 @@ BOOST_AUTO_TEST_CASE(a_salvage_begins_with_the_database) {
     BOOST_REQUIRE(!f.open(1));
     BOOST_TEST(f.count_at(1) == f.written);
 }
+
+#ifdef __linux__
+// (rule: copies-reserve-their-bytes)
+BOOST_AUTO_TEST_CASE(a_backup_of_all_groups_needs_room_for_one) {
+    fleet<default_policies, stored_numbers> f;
+    small_disk const small{f.directory.path() + "/small"};
+    if (!small.is_mounted()) return;
+    storages[1] = std::make_shared<storage>();
+    storages[1]->padding = 3U << 20U;
+    f.configure = [&](auto& o) {
+        o.directory = small.data();
+        o.node.core = {.election_timeout = 200ms, .heartbeat_interval = 20ms};
+    };
+    f.open_all(1);
+    for (std::uint64_t g = 1; g <= 8; ++g) BOOST_REQUIRE(!f.create(1, {g}, f.members({1})));
+    for (std::uint64_t g = 1; g <= 8; ++g)
+        BOOST_REQUIRE(eventually([&] { return f.at(1).find({g})->status().snapshots.bytes != 0; }));
+    auto const back_up_with = [&](std::uint64_t mebibytes) {
+        small.leave_free(mebibytes);
+        BOOST_REQUIRE(eventually([&] {
+            return (f.at(1).status().disk.available_bytes + (1U << 19U)) >> 20U == mebibytes;
+        }));
+        auto const to = f.directory.path() + "/backup" + std::to_string(mebibytes);
+        return completed([&](auto h) {
+            backups::async_take_all(f.at(1), to, backups::take_all_options{}, std::move(h));
+        });
+    };
+    BOOST_TEST(message_of(back_up_with(4)).find("the disk lacks 2 MiB") != std::string::npos);
+    BOOST_TEST(storages[1]->saves == 0);
+    BOOST_TEST(back_up_with(7) == error_code{});
+    BOOST_TEST(storages[1]->saves == 8);
+}
+#endif
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -12,10 +12,7 @@
 #include <string>
 #include <vector>
 #include "fleet.hpp"
-
-#ifdef __linux__
-#include <sys/mount.h>
-#endif
+#include "small_disk.hpp"
 
 BOOST_FIXTURE_TEST_SUITE(host_errors, host_test::fleet<>)
 
@@ -184,18 +181,10 @@ BOOST_AUTO_TEST_CASE(a_host_that_is_full_of_applied_entries_compacts_its_idle_gr
 #ifdef __linux__
 // (rule: full-disks-are-spared)
 BOOST_AUTO_TEST_CASE(a_host_with_a_full_disk_stops_only_the_writes_that_need_it) {
-    auto const small = directory.path() + "/small";
-    std::filesystem::create_directory(small);
-    if (::mount("tmpfs", small.c_str(), "tmpfs", 0, "size=32m") != 0) {
-        BOOST_TEST_MESSAGE("skipped: no permission to mount a tmpfs for a host with a low disk");
-        return;
-    }
-    struct unmount {
-        std::string const& path;
-        ~unmount() { ::umount2(path.c_str(), MNT_DETACH); }
-    } const guard{small};
+    small_disk const small{directory.path() + "/small"};
+    if (!small.is_mounted()) return;
     configure = [&](auto& o) {
-        if (o.id.value == 3) o.directory = small + "/data";
+        if (o.id.value == 3) o.directory = small.data();
     };
     open_all(3);
     auto led_by_1 = members();
@@ -208,12 +197,8 @@ BOOST_AUTO_TEST_CASE(a_host_with_a_full_disk_stops_only_the_writes_that_need_it)
     BOOST_REQUIRE(eventually([&] { return at(3).find({5})->status().is_leader(); }));
     BOOST_REQUIRE(write(3, {1}, 1));
     auto const last_at = [&](std::uint64_t id) { return at(id).find({1})->status().last_index; };
-    auto const leave_free = [&](std::uintmax_t mebibytes) {
-        std::string const filler(std::filesystem::space(small).available - (mebibytes << 20U), 'x');
-        std::ofstream{small + "/filler", std::ios::app} << filler;
-    };
 
-    leave_free(7);
+    small.leave_free(7);
     BOOST_REQUIRE(eventually([&] { return propose(at(3), {6}, 1) == errc::host_full; }));
     BOOST_TEST((at(3).status().is_full && at(3).status().disk.level == disk_level::full));
     BOOST_TEST(says(create(3, {4}, members({3})), errc::host_full, "disk of host 3"));
@@ -231,9 +216,9 @@ BOOST_AUTO_TEST_CASE(a_host_with_a_full_disk_stops_only_the_writes_that_need_it)
     BOOST_TEST(eventually([&] { return !at(3).find({2}); }));
     BOOST_TEST(eventually([&] { return !at(3).find({3}); }));
 
-    leave_free(1);
+    small.leave_free(1);
     BOOST_TEST(eventually([&] { return propose(at(3), {6}, 0) == errc::host_full; }));
-    std::filesystem::remove(small + "/filler");
+    small.free_all();
     BOOST_TEST(eventually([&] { return last_at(3) == last_at(1); }));
     BOOST_TEST(write(3, {6}, 2));
 }

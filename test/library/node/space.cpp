@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
+#include <quorate/service/admin/readiness.hpp>
 #include <string>
+#include <variant>
 #include <vector>
 #include "node_cluster.hpp"
 
@@ -34,12 +36,17 @@ constexpr std::uint64_t limit = 2000;
 /// A base class, so that the lines outlive the nodes.
 struct notices {
     std::vector<std::string> lines;
+    int chunks_sent = 0;
 };
 struct piles : notices, basic_cluster<test_policies, pile> {
     piles() {
         for (std::uint64_t id = 1; id <= 3; ++id) {
             auto o = options(id, *this);
             o.observer.lines = &lines;
+            o.transport.on_send = [this](quorate::parcel const& p) {
+                auto const* const r = std::get_if<quorate::messages::chunk_reply>(&p.message.body);
+                if (r && r->number < r->snapshot.digest.chunks) ++chunks_sent;
+            };
             make(id, std::move(o));
         }
         BOOST_REQUIRE(bootstrap());
@@ -70,6 +77,15 @@ struct piles : notices, basic_cluster<test_policies, pile> {
     void leave_all_free(std::uint64_t bytes) {
         for (std::uint64_t id = 1; id <= 3; ++id) disk(id).space = {bytes, 10'000 * mebibyte};
         pass(1500ms);
+    }
+    /// The follower misses this write, and will need a snapshot once it is connected again.
+    void write_past(std::uint64_t lagging, std::int64_t n) {
+        auto const at = leader();
+        isolate(lagging);
+        for (auto const change : {n, std::int64_t{0}}) {
+            BOOST_REQUIRE(!write(at, change));
+            BOOST_REQUIRE(!take_snapshot(at));
+        }
     }
     bool has_said(char const* text) const {
         return std::ranges::any_of(
@@ -156,6 +172,45 @@ BOOST_AUTO_TEST_CASE(a_full_member_gets_only_a_snapshot_that_fits_and_is_smaller
     c.pass(1300ms);
     BOOST_TEST((c[low].status().disk.level < disk_level::full));
     BOOST_TEST(c.read(low) == 1001U);
+}
+
+// (rule: copies-reserve-their-bytes)
+BOOST_AUTO_TEST_CASE(a_snapshot_that_does_not_fit_is_refused_before_it_is_sent) {
+    piles c;
+    auto const small = c.follower();
+    c.disk(small).space = {3000, 4000};
+    c.write_past(small, 4000);
+    c.pass(1300ms);
+    c.reconnect(small);
+    c.pass(30s);
+    BOOST_TEST(c.chunks_sent == 0);
+    BOOST_TEST(quorate::service::why_not_ready(c[small].status())
+                   .starts_with("no snapshot was received: the disk lacks 1 MiB"));
+    auto const refusals = std::ranges::count_if(
+        c.lines, [](std::string const& line) { return line.starts_with("no snapshot was"); });
+    BOOST_TEST(refusals == 4);  // after pauses of 3, 6 and 12 s
+    c.leave_free(small, 1000 * mebibyte);
+    c.pass(3s);
+    BOOST_TEST(c.chunks_sent != 0);
+    BOOST_TEST(c.until([&] { return !c[small].status().snapshots.failure; }));
+    BOOST_TEST(c.read(small) == 4000U);
+}
+
+BOOST_AUTO_TEST_CASE(a_save_is_judged_by_its_true_size) {
+    piles c;
+    auto const at = c.leader();
+    auto const save_on_exhausted_disk = [&](std::int64_t change) {
+        c.leave_all_free(1000 * mebibyte);
+        BOOST_REQUIRE(!c.write(at, change));
+        c.leave_all_free(2000);
+        return c.take_snapshot(at);
+    };
+    auto const refusal = save_on_exhausted_disk(4000);
+    BOOST_TEST(refusal == error_code{errc::store_full});
+    BOOST_TEST(quorate::message_of(refusal).starts_with("the disk lacks 1 MiB"));
+    c.leave_all_free(1000 * mebibyte);
+    BOOST_REQUIRE(c.until([&] { return 4000 < c[at].status().snapshots.bytes; }));
+    BOOST_TEST(!save_on_exhausted_disk(-3000));
 }
 
 BOOST_AUTO_TEST_CASE(leaders_whose_disks_fill_in_turn_keep_handing_over) {

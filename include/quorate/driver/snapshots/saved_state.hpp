@@ -11,6 +11,7 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
+#include <quorate/driver/space_monitor.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/shared_bytes.hpp>
@@ -28,11 +29,15 @@ template <snapshot_stores::chunk_taker Draft>
 struct state_taker {
     Draft& to;
     work_progress& progress;
+    std::uint64_t bytes_max;  ///< further bytes are only counted
+    std::uint64_t bytes = 0;
     failure failed{};
 
     static void take(void* self, bytes_view piece) {
         auto& t = *static_cast<state_taker*>(self);
         if (!t.failed) t.failed = t.progress.pass(piece.size());
+        t.bytes += piece.size();
+        if (t.bytes_max < t.bytes) return;
         if (!t.failed) t.failed = t.to.write({t.to.chunks(), codecs::crc32c(0, piece), piece});
     }
     static void announce_file(void* self, std::size_t pending, std::uint64_t size,
@@ -44,14 +49,17 @@ struct state_taker {
 };
 
 /// Writes all chunks of a draft that has none yet. `save(writer&)` is save_machine for a machine.
+/// Fails with store_full if the state has more than `bytes_max`.
 template <class Save, snapshot_stores::chunk_taker Draft>
-failure save_state(Save save, Draft& to, work_progress& progress) {
-    state_taker<Draft> taker{to, progress};
+failure save_state(Save save, Draft& to, work_progress& progress,
+                   std::uint64_t bytes_max = ~std::uint64_t{0}) {
+    state_taker<Draft> taker{to, progress, bytes_max};
     codecs::piece_taker pieces{&taker, &state_taker<Draft>::take};
     if constexpr (requires { &Draft::link_range; })
         pieces.announce_file = &state_taker<Draft>::announce_file;
     writer out{pieces, to.head().chunk_bytes};
     auto f = save(out);
+    if (!f && bytes_max < taker.bytes) f = lack_of_space(taker.bytes - bytes_max);
     return taker.failed ? taker.failed : f;
 }
 
@@ -117,13 +125,13 @@ failure load_state(Source& from, Load load, work_progress& progress) {
 /// The same for the machine of a node. `notes` gets what the writer has noticed.
 template <snapshot_stores::chunk_taker Draft>
 failure save(hosted_machine& machine, Draft& to, work_progress& progress,
-             codecs::save_notes* notes = nullptr) {
+             codecs::save_notes* notes = nullptr, std::uint64_t bytes_max = ~std::uint64_t{0}) {
     auto const write = [&](writer& out) {
         auto bad = machine.save(out);
         if (notes) *notes = codecs::field_access::notes(out);
         return bad;
     };
-    return save_state(write, to, progress);
+    return save_state(write, to, progress, bytes_max);
 }
 template <snapshot_stores::chunk_giver Source>
 failure load(hosted_machine& machine, Source& from, work_progress& progress) {

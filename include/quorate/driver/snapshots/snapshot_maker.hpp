@@ -57,6 +57,8 @@ public:
         saving_.bytes = 0;
         job_ = freezes_ ? job::freeze : job::save;
     }
+    /// A larger state fails with store_full. Call it before the first job of a snapshot.
+    void limit_to(std::uint64_t bytes) { bytes_max_ = bytes; }
     /// The next job only reads this snapshot; `take_damage` has the result. Precondition: not busy.
     void begin_verifying(snapshot_id const& id) {
         assert(!is_busy());
@@ -122,7 +124,7 @@ private:
     failure save(hosted_machine& machine) {
         auto& to = draft_.emplace();
         if (auto f = shelf_.use([&](store_type& s) { return s.begin(head_, to); })) return f;
-        if (auto bad = driver::save(machine, to, saving_, &notes_))
+        if (auto bad = driver::save(machine, to, saving_, &notes_, bytes_max_))
             return shelf_.use([&](store_type& s) { return s.abandon(to), std::move(bad); });
         return freezes_ ? finish(machine) : failure{};
     }
@@ -182,6 +184,7 @@ private:
     bool runs_ = false;
     codecs::save_notes notes_;
     work_progress saving_;  ///< it also counts the bytes of the trial load
+    std::uint64_t bytes_max_ = ~std::uint64_t{0};
     instant since_{};
     snapshot_head head_;
     std::optional<draft> draft_;  ///< from `save` until `finish`

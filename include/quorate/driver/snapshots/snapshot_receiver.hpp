@@ -95,6 +95,13 @@ public:
         return is_wanted() ? now_->received + loading_.bytes.load(std::memory_order_relaxed) : 0;
     }
 
+    /// The size of the snapshot that is being written or loaded; 0 before the store has told how
+    /// much of it is there already.
+    std::uint64_t open_bytes() const {
+        bool const is_open = now_ && now_->is_open && !now_->is_loaded;
+        return is_open && (is_wanted() || is_busy()) ? now_->stored.digest.bytes : 0;
+    }
+
     /// Asks for what is missing.
     template <class Raft, class Network>
     void ask(Raft const& raft, Network& network) {

@@ -133,6 +133,9 @@ public:
         is_owed_ = true;
     }
 
+    /// The next one need not wait for the pause after a failure.
+    void end_pause() { not_before_ = instant::min(); }
+
     /// This one was read and found intact. If it is still the newest, the node gives up the older
     /// one and the entries between the two.
     void keep_only(snapshot_id const& verified) {

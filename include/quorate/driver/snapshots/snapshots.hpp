@@ -30,6 +30,7 @@
 #include <quorate/driver/snapshots/snapshot_schedule.hpp>
 #include <quorate/driver/snapshots/snapshot_sender.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/snapshots/snapshot_space.hpp>
 #include <quorate/driver/snapshots/state_comparison.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/snapshots/sync_schedule.hpp>
@@ -78,6 +79,7 @@ public:
           // The entries of a witness are small, and its snapshots are empty.
           schedule_{options.witness ? options.snapshot_log_bytes / 32 + 1
                                     : options.snapshot_log_bytes},
+          space_{options.core.election_timeout},
           receiver_{shelf_, options.witness} {
         if ((is_hosted || options.snapshots_on_demand) && machine.hosted().syncs()) {
             database_.get_or_make(options.snapshot_log_bytes);
@@ -168,6 +170,7 @@ public:
         if (r.need != compaction_need::none) return compact_early(r.need);
         if (why_not) return complete(r.op, why_not, snapshot_report{});
         callers_.add({std::move(r.op), r.id});
+        if (space_.is_save_refused()) schedule_.end_pause();  // another refusal costs nothing
         schedule_.ask();
     }
     void on(requests::lend& r, error_code const& why_not) {
@@ -186,6 +189,7 @@ public:
         says_.board().opening().must_end = true;
         if (maker_) maker_->stop();
         receiver_.stop();
+        space_.release();
         callers_.end_all(as_error_code(errc::not_running));
         if (lender_) lender_->end_all(as_error_code(errc::not_running));
         snapshot_status rest;  // it does nothing with snapshots any more
@@ -203,6 +207,8 @@ public:
 
     // ---- when space is short
 
+    /// Call it before `settle` if the disk is measured.
+    void reserve_from(space_monitor& disk) { space_.attach(disk); }
     void compact_early(compaction_need need) {
         if (database_) return database_->schedule.ask(need);
         early_.ask(need);
@@ -241,7 +247,9 @@ public:
     bool settle() {
         if (!is_at_work()) return false;
         auto const& raft = *pump_.raft();
-        if (auto const r = pump_.take_fetch()) receiver_.fetch(*r);
+        if (auto const r = pump_.take_fetch())
+            if (space_.may_fetch(cost_of_transfer(r->what.digest.bytes, 0), pump_.now()))
+                receiver_.fetch(*r);
         for (auto& p : std::exchange(chunks_, {})) {
             if (std::holds_alternative<messages::chunk_request>(p.message.body))
                 take_question(p.message);
@@ -252,6 +260,7 @@ public:
             compare(s.who.id, s.what);
         }
         bool const is_replaced = install();
+        update_reservations();
         receiver_.ask(raft, network_);
         if constexpr (rules_of<Policies>::rests) note_queues();
         if (auto const& r = receiver_.wanted())
@@ -322,11 +331,7 @@ public:
         if (which == lane::save && is_syncing()) return end_sync();
         if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
         if (which == lane::fetch) {
-            auto const bad = receiver_.end();
-            if (bad.code == errc::store_full) receiver_.make_room();
-            // The leader offers one all the while, and the core takes it after this time.
-            auto const pause = core::stall_timeouts * options_.core.election_timeout;
-            if (bad) tell_failure("no snapshot was received: ", bad, pause);
+            if (auto const bad = receiver_.end()) fail_transfer(bad);
             return;
         }
         if (which == lane::lend) return lose(lender_->end());
@@ -354,6 +359,7 @@ public:
                 at = std::min(at, retry_at);
             if (early_.is_asked() && pump_.now() < retry_at) at = std::min(at, retry_at);
             at = std::min(at, early_.deadline(pump_.now()));
+            at = std::min(at, space_.deadline(pump_.now()));
         }
         if (database_)
             for (instant const due :
@@ -388,7 +394,9 @@ private:
         });
     }
     bool is_at_work() const { return pump_.works() && !is_stopped_; }
+    bool waits_for_space() const { return pump_.now() < space_.save_at(); }
     bool is_due() const {
+        if (waits_for_space()) return false;
         return machine_.is_at_point() ||
                schedule_.is_due(machine_.applied_bytes(), pump_.now(), machine_.has_points());
     }
@@ -399,7 +407,7 @@ private:
         if (!machine_.is_at_point()) return void(rests_since_.reset());
         if (!rests_since_) rests_since_ = pump_.now();
         bool const is_late = *rests_since_ + options_.core.heartbeat_interval <= pump_.now();
-        if (!is_late && !is_saving() && schedule_.may_begin(pump_.now()) &&
+        if (!is_late && !is_saving() && !waits_for_space() && schedule_.may_begin(pump_.now()) &&
             receiver_.is_tidy(kept()))
             return;
         machine_.pass_point();
@@ -478,14 +486,22 @@ private:
         auto const& raft = *pump_.raft();
         auto const at = machine_.applied();
         if (machine_.is_busy() || raft.stable_index() < at) return;
-        if (schedule_.begun(machine_.applied_bytes())) callers_.on_begun();
+        auto const room =
+            schedule_.newest().at.index < at ? reserve_save() : snapshot_space::verdict{};
         machine_.pass_point();
+        if (room.must_wait) return schedule_.hurry();
+        if (schedule_.begun(machine_.applied_bytes())) callers_.on_begun();
+        if (room.missing != 0) {
+            fail_save(lack_of_space(room.missing));
+            return show();
+        }
         keep_snapshot();
         if (at <= schedule_.newest().at.index) {
             schedule_.taken(schedule_.newest());  // only marks have come
             return callers_.on_ended(errc::ok, newest_report({}));
         }
         begin_saving(raft.base_at(at), network_.cluster());
+        maker_->limit_to(room.bytes_max);
     }
     void end_snapshot() {
         bool const is_over = maker_->end_job();
@@ -494,13 +510,7 @@ private:
         keep_snapshot();
         auto const now = pump_.now();
         lose(maker_->take_damage());  // it must not count when the log is cut
-        if (auto const bad = maker_->take_failure()) {
-            schedule_.failed(now);
-            if (bad.code == errc::store_full) receiver_.make_room();
-            callers_.on_ended(bad.code, {});
-            if (pump_.works()) tell_failure("no snapshot was made: ", bad, schedule_.pause());
-            return;
-        }
+        if (auto const bad = maker_->take_failure()) return fail_save(bad);
         tell_success();
         if (schedule_.taken(maker_->made())) cut_log();
         if (machine_.traits().is_comparable()) {
@@ -513,6 +523,22 @@ private:
         early_.on_saved(now, report.took);
         says_.tell(events::snapshot_made{report});
         callers_.on_ended(errc::ok, report);
+    }
+    [[gnu::cold]] void fail_save(failure const& bad) {
+        schedule_.failed(pump_.now());
+        bool const is_full = bad.code == errc::store_full;
+        if (is_full) receiver_.make_room();
+        callers_.on_ended(bad.code, {}, is_full ? bad.text.c_str() : "");
+        if (pump_.works()) tell_failure("no snapshot was made: ", bad, schedule_.pause());
+    }
+    [[gnu::cold]] void fail_transfer(failure const& bad) {
+        // The leader offers one all the while, and the core takes it after this time.
+        duration pause = core::stall_timeouts * options_.core.election_timeout;
+        if (bad.code == errc::store_full) {
+            receiver_.make_room();
+            pause = space_.pause_transfers(pause, pump_.now());
+        }
+        tell_failure("no snapshot was received: ", bad, pause);
     }
     /// Without a new snapshot after the upgrade, a quiet cluster might never record its types.
     void replace_untyped_snapshot() {
@@ -587,6 +613,49 @@ private:
         pump_.step([&](auto& core, auto& effects) {
             core.snapshot_taken(schedule_.newest(), cut_to(), pump_.now(), effects);
         });
+    }
+
+    // ---- reservations (rule: copies-reserve-their-bytes)
+
+    snapshot_space::verdict reserve_save() {
+        auto const bytes = bytes_needed();
+        // Hard links take no space, and a host's reserve covers its small regular snapshots.
+        if (machine_.traits().linking || (is_hosted && !database_ && bytes < (1U << 20U)))
+            return {};
+        return space_.reserve_save(bytes, !database_, pump_.now());
+    }
+    /// `done` counts the bytes that were received, and those that were loaded.
+    snapshot_space::transfer cost_of_transfer(std::uint64_t bytes, std::uint64_t done) const {
+        auto const& traits = machine_.traits();
+        auto const own = state_bytes();
+        auto const kind = !pump_.raft()->last_index() ? copy_kind::added
+                          : bytes < own               ? copy_kind::shrinking
+                                                      : copy_kind::temporary;
+        auto all = bytes;
+        // A new replica needs the second half for its database, or else for its next snapshot.
+        if (kind == copy_kind::added) all += bytes;
+        else if (traits.is_durable && !traits.linking)
+            all += traits.loads_in_place ? bytes - std::min(bytes, own) : bytes;
+        return {all - std::min(all, done), kind};
+    }
+    void update_reservations() {
+        if (is_saving()) space_.on_saved(bytes_saved());
+        else space_.on_save_ended();
+        auto const bytes = receiver_.open_bytes();
+        if (database_ && !machine_.traits().linking) {
+            auto const copies =
+                bytes_saved() + schedule_.newest().digest.bytes + std::min(bytes, receiver_.done());
+            bool const has_old = !receiver_.is_tidy(kept()) || receiver_.has_unremoved();
+            space_.set_copies(has_old ? std::max(copies, space_.copies()) : copies);
+        }
+        if (bytes == 0) return space_.on_transfer_ended();
+        auto const missing = space_.reserve_transfer(cost_of_transfer(bytes, receiver_.done()),
+                                                     receiver_.is_busy(), pump_.now());
+        // A load that has begun runs to its end.
+        if (missing == 0 || receiver_.has_machine() || !is_receiving()) return;
+        receiver_.settled();
+        space_.on_transfer_ended();
+        fail_transfer(lack_of_space(missing));
     }
 
     // ---- a database that takes the place of regular snapshots (rule: sync-precedes-compaction)
@@ -667,7 +736,8 @@ private:
         schedule_.set_needed(is_needed && !is_saving());
         if (!is_needed) return;
         auto const saved = bytes_saved();
-        if (std::exchange(database_->saved_bytes, saved) < saved || database_->is_queued)
+        if (std::exchange(database_->saved_bytes, saved) < saved || database_->is_queued ||
+            waits_for_space())
             pump_.step([](auto& core, auto&) { core.note_saving(); });
     }
     /// Also gives up the snapshot, once a sync covers it and nobody needs it.
@@ -714,6 +784,7 @@ private:
             machine_.replace(what.at.index, {era, head->payload_bytes});
             schedule_.replace(what, machine_.applied_bytes());
             if (database_) database_->schedule.restart();
+            space_.on_installed();
             tell_success();
             if (!is_in_place) says_.tell(events::snapshot_installed{what.at, from.id});
         }
@@ -731,6 +802,7 @@ private:
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;
     early_compaction early_;
+    snapshot_space space_;
     core::on_demand<synced_database> database_;  ///< only if it replaces regular snapshots
     core::on_demand<snapshot_maker<Policies>> maker_;
     snapshot_receiver<Policies> receiver_;

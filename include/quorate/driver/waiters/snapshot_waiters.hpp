@@ -6,9 +6,11 @@
 #include <cstdint>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/driver/waiters/waiting_calls.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/node/status.hpp>
+#include <string_view>
 
 namespace quorate::inline v1::driver {
 
@@ -27,9 +29,9 @@ public:
         for (auto& w : all()) w.has_begun = true;
     }
     /// It is made, or has failed.
-    void on_ended(errc why, snapshot_report const& report) {
+    void on_ended(errc why, snapshot_report const& report, std::string_view text = {}) {
         remove_if([&](snapshot_waiter& w) {
-            if (w.has_begun) complete(w.op, as_error_code(why), report);
+            if (w.has_begun) complete(w.op, as_error_code(why, text), report);
             return w.has_begun;
         });
     }

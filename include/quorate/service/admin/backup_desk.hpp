@@ -123,11 +123,15 @@ private:
         if (at == takers_.end() || !at->second.taking.empty()) return;
         if (at->second.waiting.empty()) return void(takers_.erase(at));
         at->second.taking.swap(at->second.waiting);
+        held_.close_fetched(group);
         if (!held_.make_room(now(), group, takers_.size() - 1))
             return answer(
                 group,
                 {errc::queue_full, "this server is busy with other backups; try again later"},
                 nullptr);
+        take(group);
+    }
+    void take(group_id group) {
         auto const node = source_.find(group);
         if (!node) return taken(group, source_.why_missing(group).code, {});
         node->take_backup([to = inbox_, group](error_code ec, open_backup from) {
@@ -137,6 +141,7 @@ private:
         });
     }
     void taken(group_id group, error_code const& ec, open_backup const& from) {
+        if (ec == errc::store_full && held_.close_unused(now())) return take(group);
         if (ec)
             return answer(group, {code_of(ec), "cannot take a backup now: " + message_of(ec)},
                           nullptr);
@@ -180,6 +185,9 @@ private:
         if (why && why.code != errc::store_shortage && held_.remove(read.backup))
             if (auto const node = source_.find(read.backup->group))
                 node->take_backup([](error_code, open_backup const&) {});
+        // The backups of other groups may be waiting for this one's space.
+        auto const group = read.backup->group;
+        held_.close_fetched(takers_.size() == takers_.count(group) ? group : group_id{});
         read.done(why, std::move(chunk));
     }
 

@@ -43,6 +43,8 @@ public:
     static constexpr std::chrono::minutes idle_max{10};
     /// A backup that was read within this time is not closed to make room.
     static constexpr std::chrono::seconds in_use{20};
+    /// A host closes a larger backup soon after it was fetched.
+    static constexpr std::uint64_t small_bytes = 256U << 10U;
 
     bool empty() const { return all_.empty(); }
 
@@ -111,10 +113,19 @@ public:
     }
     /// False if it was not held.
     bool remove(backup_pointer const& b) {
-        return std::erase_if(all_, [&](entry const& e) { return e.backup == b; }) != 0;
+        return close_if([&](entry const& e) { return e.backup == b; });
     }
     void close_idle(time_point now) {
-        std::erase_if(all_, [&](entry const& e) { return e.used + idle_max <= now; });
+        close_if([&](entry const& e) { return e.used + (is_spent(e) ? in_use : idle_max) <= now; });
+    }
+    /// Closes the large backups of other groups that were fetched to their end. Otherwise a backup
+    /// of a host would keep a copy of each group.
+    void close_fetched(group_id except) {
+        close_if([&](entry const& e) { return is_spent(e) && e.backup->group != except; });
+    }
+    /// The disk lacks space. Closes all backups that are not in use; false if there are none.
+    bool close_unused(time_point now) {
+        return close_if([&](entry const& e) { return e.is_fetched || e.used + in_use <= now; });
     }
 
 private:
@@ -124,6 +135,16 @@ private:
         bool is_fetched;  ///< its last chunk was read, and nothing since
         bool was_requested;
     };
+
+    static bool is_spent(entry const& e) {
+        return e.is_fetched && e.backup->group && small_bytes < e.backup->from.id.digest.bytes;
+    }
+    template <class Condition>
+    bool close_if(Condition holds) {
+        auto const before = all_.size();
+        for (auto at = all_.begin(); at != all_.end();) at = holds(*at) ? all_.erase(at) : at + 1;
+        return all_.size() != before;
+    }
 
     std::vector<entry> all_;
 };

@@ -46,6 +46,8 @@ inline std::string why_not_ready(node_status const& status) {
         return "this node's state machine is stalled; look for a slow command or query";
     if (!status.leader)
         return "no leader is known; if this lasts, check the other members and the network";
+    if ((status.behind || !status.applied) && status.snapshots.failure.code == errc::store_full)
+        return status.snapshots.failure.text;
     if (status.joining) return "the change that admits this node is not committed yet";
     if (disk_level::full <= status.disk.level && !status.is_leader())
         return "this node's disk is full; free some space";

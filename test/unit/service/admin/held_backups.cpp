@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdint>
 #include <quorate/service/admin/held_backups.hpp>
+#include <string>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(service_admin_held_backups)
@@ -76,6 +77,31 @@ BOOST_AUTO_TEST_CASE(the_groups_of_a_host_have_their_own_names_and_share_one_lim
     BOOST_TEST(!all.find(other->name, {2}));
     BOOST_TEST(!all.make_room(start, {102}, 2));
     BOOST_TEST(!held_backups{}.make_room(start, {1}, held_backups::host_count_max));
+}
+
+BOOST_AUTO_TEST_CASE(a_host_keeps_no_large_backup_that_was_fetched) {
+    held_backups all;
+    auto large = snapshot_at(1);
+    large.id.digest.bytes = 1U << 20U;
+    std::vector<backup_pointer> added;
+    for (std::uint64_t g = 1; g <= 4; ++g) {
+        added.push_back(all.add(g == 4 ? snapshot_at(1) : large, 100, start, {g}));
+        all.note_read(*added.back(), g == 3 ? 0 : 1, start);
+    }
+    auto const held = [&] {
+        std::string groups;
+        for (auto const& b : added)
+            if (all.find(b->name, b->group)) groups += std::to_string(b->group.value);
+        return groups;
+    };
+    all.close_fetched({2});
+    BOOST_TEST(held() == "234");
+    all.close_idle(start + 20s);
+    BOOST_TEST(held() == "34");
+    all.note_read(*added[2], 0, start + 20s);
+    BOOST_TEST(all.close_unused(start + 21s));
+    BOOST_TEST(!all.close_unused(start + 21s));
+    BOOST_TEST(held() == "3");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,156 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DRIVER_SNAPSHOTS_SNAPSHOT_SPACE_HPP
+#define QUORATE_DRIVER_SNAPSHOTS_SNAPSHOT_SPACE_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <quorate/driver/space_monitor.hpp>
+#include <quorate/time.hpp>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::driver {
+
+/// What a replica holds of its disk's `space_monitor`, and when it asks again after a refusal
+/// (rule: copies-reserve-their-bytes). The replica reports its work in each batch, and whatever it
+/// no longer reports is released. Everything fits on a disk that is not measured. Pure.
+class snapshot_space {
+public:
+    struct verdict {
+        bool must_wait = false;                       ///< until `save_at()`
+        std::uint64_t missing = 0;                    ///< if not 0, the save is refused
+        std::uint64_t bytes_max = ~std::uint64_t{0};  ///< that the save may write
+    };
+    struct transfer {
+        std::uint64_t bytes = 0;  ///< that receiving and loading will still write
+        copy_kind kind = copy_kind::temporary;
+    };
+
+    explicit snapshot_space(duration election_timeout) : timeout_{election_timeout} {}
+
+    /// The monitor must live as long as this object is used.
+    void attach(space_monitor& disk) { disk_ = &disk; }
+    void release() {
+        on_save_ended();
+        on_transfer_ended();
+        set_copies(0);
+    }
+    /// The bytes of this replica's snapshots that will be deleted once they have been used.
+    void set_copies(std::uint64_t bytes) {
+        if (disk_) disk_->set_copies(copies_, bytes);
+    }
+    std::uint64_t copies() const { return copies_; }
+    /// When a replica at rest must report its progress, or ask again.
+    instant deadline(instant now) const {
+        if (now < save_at_) return save_at_;
+        return saving_ == 0 && receiving_ == 0 ? instant::max() : now + timeout_ / 5;
+    }
+
+    /// Reserves the estimated bytes of a save. If they do not fit, it first waits for other
+    /// copies and a new measurement. A save that `compacts` the log then gets all that is left,
+    /// because the state may be smaller than the estimate.
+    verdict reserve_save(std::uint64_t bytes, bool compacts, instant now) {
+        if (!is_measured()) return {};
+        auto const missing = disk_->missing(bytes, copy_kind::temporary);
+        if (missing != 0 && must_wait(compacts, now)) {
+            save_at_ = now + timeout_ / 5;
+            return {.must_wait = true};
+        }
+        save_at_ = instant::min();
+        is_save_refused_ = missing != 0 && !compacts;
+        if (is_save_refused_) return {.missing = missing};
+        auto const bytes_max = disk_->usable();
+        save_bytes_ = std::min(bytes, bytes_max);
+        on_saved(0);
+        return {.bytes_max = bytes_max};
+    }
+    instant save_at() const { return save_at_; }
+    bool is_save_refused() const { return is_save_refused_; }
+    void on_saved(std::uint64_t bytes) {
+        if (disk_) disk_->set_reserved(saving_, save_bytes_ - std::min(save_bytes_, bytes));
+    }
+    void on_save_ended() {
+        save_bytes_ = 0;
+        on_saved(0);
+    }
+
+    /// Reserves the rest of an open transfer. Returns the missing bytes if it must end. A transfer
+    /// that stalls, as after the loss of its sender, holds nothing until it is active again.
+    std::uint64_t reserve_transfer(transfer rest, bool is_active, instant now) {
+        if (!is_measured()) return 0;
+        if (is_active || rest.bytes != transfer_bytes_) active_at_ = now;
+        transfer_bytes_ = rest.bytes;
+        if (active_at_ + 10 * timeout_ <= now) rest.bytes = 0;
+        bool const is_new = receiving_ == 0;
+        auto const missing =
+            is_new ? disk_->missing(rest.bytes, rest.kind) : disk_->overrun(rest.bytes);
+        is_transfer_refused_ = is_new && missing != 0;
+        if (is_transfer_refused_) disk_->measure_soon();
+        else disk_->set_reserved(receiving_, rest.bytes);
+        return missing;
+    }
+    void on_transfer_ended() {
+        transfer_bytes_ = 0;
+        if (disk_) disk_->set_reserved(receiving_, 0);
+    }
+    /// A transfer has lacked space. Returns the time until the next one, which doubles. The core
+    /// asks for a transfer once per `interval`.
+    duration pause_transfers(duration interval, instant now) {
+        pause_ = std::clamp(2 * pause_, interval, 16 * interval);
+        transfer_at_ = now + pause_ - interval;
+        return pause_;
+    }
+    /// A refused transfer has cost nothing, so its pause ends as soon as there is room.
+    bool may_fetch(transfer whole, instant now) const {
+        return transfer_at_ <= now ||
+               (is_transfer_refused_ && disk_->missing(whole.bytes, whole.kind) == 0);
+    }
+    void on_installed() {
+        pause_ = {};
+        transfer_at_ = instant::min();
+    }
+
+private:
+    bool is_measured() const { return disk_ && disk_->capacity() != 0; }
+    /// A finished copy may stay for minutes, so the wait for its deletion is bounded.
+    bool must_wait(bool compacts, instant now) {
+        if (save_at_ + 5 * timeout_ < now) {
+            waits_since_ = now;
+            awaited_ = 0;
+        }
+        auto const next = disk_->measure_soon();
+        if (disk_->reserved() != 0 || (!compacts && disk_->copies() != 0)) {
+            awaited_ = 0;
+            return compacts || now < waits_since_ + 5 * timeout_;
+        }
+        if (awaited_ == 0) awaited_ = next;
+        return disk_->measurements() < awaited_;
+    }
+
+    space_monitor* disk_ = nullptr;
+    duration timeout_;
+    // Its shares of the monitor's sums.
+    std::uint64_t saving_ = 0;
+    std::uint64_t receiving_ = 0;
+    std::uint64_t copies_ = 0;
+
+    std::uint64_t save_bytes_ = 0;  ///< that the running save has reserved at first
+    std::uint64_t awaited_ = 0;     ///< the first measurement after the other copies have gone
+    instant waits_since_{};
+    instant save_at_ = instant::min();
+
+    std::uint64_t transfer_bytes_ = 0;  ///< as last reported
+    instant active_at_{};
+    instant transfer_at_ = instant::min();
+    duration pause_{};
+    bool is_save_refused_ = false;
+    bool is_transfer_refused_ = false;
+};
+
+}  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,118 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+
+// (rule: copies-reserve-their-bytes)
+#include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstdint>
+#include <quorate/driver/snapshots/snapshot_space.hpp>
+
+BOOST_AUTO_TEST_SUITE(driver_snapshots_snapshot_space)
+
+using namespace quorate;
+using namespace std::chrono_literals;
+using driver::copy_kind;
+
+namespace {
+
+/// Two replicas on a disk that keeps 100 bytes as its reserve, and 200 for snapshots.
+struct two_replicas {
+    two_replicas() {
+        a.attach(disk);
+        b.attach(disk);
+    }
+    void measure(std::uint64_t available) {
+        disk.begin(now, 0, 200);
+        disk.measure([&] { return disk_space{available, 10'000}; });
+        disk.end(200);
+    }
+    /// Asks again as told, for at most a minute.
+    auto save(driver::snapshot_space& who, std::uint64_t bytes, bool compacts) {
+        for (auto const end = now + 60s;; now = who.deadline(now))
+            if (auto const v = who.reserve_save(bytes, compacts, now); !v.must_wait || end < now)
+                return v;
+    }
+    std::uint64_t add(driver::snapshot_space& who, std::uint64_t bytes) const {
+        return who.reserve_transfer({bytes, copy_kind::added}, false, now);
+    }
+
+    driver::space_monitor disk{100};
+    driver::snapshot_space a{1s};
+    driver::snapshot_space b{1s};
+    instant now{};
+};
+
+}  // namespace
+
+BOOST_FIXTURE_TEST_CASE(everything_fits_on_an_unmeasured_disk, two_replicas) {
+    BOOST_TEST(add(a, 1U << 30U) == 0U);
+    BOOST_TEST(b.reserve_save(1U << 30U, false, now).bytes_max == UINT64_MAX);
+}
+
+BOOST_FIXTURE_TEST_CASE(no_byte_is_promised_twice, two_replicas) {
+    measure(1000);
+    BOOST_TEST(add(a, 400) == 0U);
+    BOOST_TEST(add(b, 400) == 100U);
+    disk.begin(now, 0, 200);
+    disk.measure([] { return disk_space{1000, 10'000}; });
+    BOOST_TEST(add(a, 100) == 0U);  // the measurement has missed these 300 bytes
+    disk.end(200);
+    BOOST_TEST(add(b, 400) == 100U);
+    measure(700);
+    BOOST_TEST(add(b, 400) == 100U);
+    BOOST_TEST(add(b, 300) == 0U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_stopped_replica_holds_nothing, two_replicas) {
+    measure(1000);
+    add(a, 400);
+    save(a, 100, false);
+    a.set_copies(50);
+    BOOST_TEST(disk.reserved() == 500U);
+    a.release();
+    measure(1000);
+    BOOST_TEST(add(b, 701) == 1U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_stalled_transfer_loses_its_reservation, two_replicas) {
+    measure(1000);
+    for (; now < instant{11s}; now = a.deadline(now)) add(a, 600);
+    now = instant{11s};
+    measure(1000);
+    BOOST_TEST(add(b, 600) == 0U);
+    BOOST_TEST(add(a, 590) == 490U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_transfer_ends_if_others_take_its_space, two_replicas) {
+    measure(1000);
+    BOOST_TEST(add(a, 600) == 0U);
+    measure(625);
+    BOOST_TEST(add(a, 600) == 0U);
+    measure(525);
+    BOOST_TEST(add(a, 600) == 100U);
+}
+
+BOOST_FIXTURE_TEST_CASE(only_a_few_copies_may_use_the_reserve, two_replicas) {
+    measure(310);
+    BOOST_TEST(save(a, 150, false).missing == 0U);
+    a.on_save_ended();
+    a.set_copies(150);
+    measure(160);
+    BOOST_TEST((disk.status().level == disk_level::low));  // as without the copy
+    BOOST_TEST(save(b, 60, false).missing == 100U);
+    BOOST_TEST((now == instant{5s}));
+    BOOST_TEST(disk.missing(135, copy_kind::shrinking) == 0U);
+    BOOST_TEST(save(b, 50, false).missing == 0U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_compaction_waits_for_other_copies_but_is_not_refused, two_replicas) {
+    measure(1000);
+    add(a, 600);
+    BOOST_TEST(save(b, 500, true).must_wait);
+    a.on_transfer_ended();
+    BOOST_TEST(save(b, 500, true).must_wait);  // for a measurement
+    measure(16);
+    BOOST_TEST(save(b, 500, true).bytes_max == 14U);
+}
+
+BOOST_AUTO_TEST_SUITE_END()
