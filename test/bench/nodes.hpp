@@ -242,15 +242,74 @@ void start(Node& node, std::uint64_t id, std::vector<std::string> const& address
                          started);
 }
 
-/// Makes a process with one node, which runs until it is killed. `change` is given its options, and
-/// `work` the node and, if it takes one, the application's executor. Its result is kept alive.
-template <class Policies, class Change, class Work>
-::pid_t node_process(std::uint64_t id, std::vector<std::string> const& addresses,
-                     settings const& how, Change change, Work work) {
+/// Calls `work` in a new process, which runs until it is killed.
+template <class Work>
+::pid_t start_process(Work work) {
     auto const child = ::fork();
     check(child >= 0, "no process");
     if (child != 0) return child;
-    ::prctl(PR_SET_PDEATHSIG, SIGKILL);  // no node outlives a benchmark that ends early
+    ::prctl(PR_SET_PDEATHSIG, SIGKILL);  // no child outlives a benchmark that ends early
+    work();
+    std::abort();
+}
+
+/// Child processes that count their costs, and report points to their parent.
+class child_processes {
+public:
+    explicit child_processes(std::size_t count) : tallies_{shared_tallies(count)} {
+        check(::pipe(pipe_.data()) == 0, "no pipe");
+    }
+    child_processes(child_processes const&) = delete;
+    child_processes& operator=(child_processes const&) = delete;
+    ~child_processes() {
+        for (auto const child : children_) ::kill(child, SIGKILL);
+        for (auto const child : children_) ::waitpid(child, nullptr, 0);
+        for (int const end : pipe_) ::close(end);
+        ::munmap(tallies_.data(), tallies_.size_bytes());
+    }
+
+    /// Calls `work` in the next process, which runs until it is killed.
+    template <class Work>
+    void start(Work work) {
+        adopt(start_process([&] {
+            trace::process_node = started_;
+            counted = &tallies_[started_];
+            counted->process = ::getpid();
+            work();
+        }));
+        ++started_;
+    }
+    /// Also ends this process, whose costs do not count.
+    void adopt(::pid_t child) { children_.push_back(child); }
+    /// For a child: a load that reports its points.
+    template <class Target, class Executor>
+    auto make_load(Target& target, Executor const& handlers, operation what, settings const& how) {
+        return std::make_unique<closed_loop<Target>>(
+            target, handlers, what, how, tallies_, [this](point const& p) {
+                check(::write(pipe_[1], &p, sizeof p) == sizeof p, "no answer");
+            });
+    }
+    /// For the parent: waits for the next report.
+    point next_report(settings const& how) {
+        ::alarm(60 + static_cast<unsigned>(how.per_point / std::chrono::seconds{1}));
+        point p;
+        check(::read(pipe_[0], &p, sizeof p) == sizeof p, "the cluster did not answer in time");
+        ::alarm(0);
+        return p;
+    }
+
+private:
+    std::span<tally> tallies_;
+    std::array<int, 2> pipe_{};
+    std::vector<::pid_t> children_;
+    std::size_t started_ = 0;
+};
+
+/// Runs one node until the process is killed. `change` is given its options, and
+/// `work` the node and, if it takes one, the application's executor. Its result is kept alive.
+template <class Policies, class Change, class Work>
+void run_node_forever(std::uint64_t id, std::vector<std::string> const& addresses,
+                      settings const& how, Change change, Work work) {
     boost::asio::io_context network{how.threads};
     boost::asio::thread_pool disk{2};
     quorate::node_options<Policies> o;
@@ -281,6 +340,12 @@ template <class Policies, class Change, class Work>
     network.run();
     std::abort();  // the context never runs out of work
 }
+/// The same in a new process.
+template <class Policies, class Change, class Work>
+::pid_t node_process(std::uint64_t id, std::vector<std::string> const& addresses,
+                     settings const& how, Change change, Work work) {
+    return start_process([&] { run_node_forever<Policies>(id, addresses, how, change, work); });
+}
 
 /// A directory of its own for one run, gone with this object.
 class run_directory {
@@ -303,40 +368,25 @@ std::vector<point> processes(settings how) {
     run_directory const directory{how.directory};
     how.directory = directory.path();
     auto const addresses = free_addresses(static_cast<int>(how.members));
-    std::array<int, 2> ends{};
-    check(::pipe(ends.data()) == 0, "no pipe");
-    auto const tallies = shared_tallies(how.members);
-    std::vector<::pid_t> nodes;
+    child_processes children{how.members};
     if (how.round_trip != std::chrono::milliseconds{}) {
         how.doors = free_addresses(static_cast<int>(how.members));
-        nodes.push_back(keep_apart(how.doors, addresses, how.round_trip));
+        children.adopt(keep_apart(how.doors, addresses, how.round_trip));
     }
-    for (std::uint64_t id = 1; id <= how.members; ++id)
-        nodes.push_back(node_process<Policies>(
-            id, addresses, how, [](auto&) {},
-            [&](auto& node, auto const& handlers) {
-                counted = &tallies[id - 1];
-                counted->process = ::getpid();
-                trace::process_node = id - 1;
-                auto load = std::make_unique<closed_loop<std::decay_t<decltype(node)>>>(
-                    node, handlers, What, how, tallies, [&](point const& p) {
-                        check(::write(ends[1], &p, sizeof p) == sizeof p, "no answer");
-                    });
-                if (id == At)
-                    load->begin(At == 1 ? quorate::until::leading : quorate::until::leader_known);
-                return load;
-            }));
-    ::close(ends[1]);
+    for (std::uint64_t id = 1; id <= how.members; ++id) {
+        auto const work = [&](auto& node, auto const& handlers) {
+            auto load = children.make_load(node, handlers, What, how);
+            if (id == At)
+                load->begin(At == 1 ? quorate::until::leading : quorate::until::leader_known);
+            return load;
+        };
+        children.start([&] {
+            run_node_forever<Policies>(
+                id, addresses, how, [](auto&) {}, work);
+        });
+    }
     std::vector<point> points(how.widths.size());
-    auto const all = how.per_point * how.widths.size();
-    ::alarm(60 + static_cast<unsigned>(all / std::chrono::seconds{1}));  // no benchmark hangs
-    for (point& p : points)
-        check(::read(ends[0], &p, sizeof p) == sizeof p, "the cluster did not answer in time");
-    ::alarm(0);
-    ::close(ends[0]);
-    for (auto const node : nodes) ::kill(node, SIGKILL);
-    for (auto const node : nodes) ::waitpid(node, nullptr, 0);
-    ::munmap(tallies.data(), tallies.size_bytes());
+    for (point& p : points) p = children.next_report(how);
     return points;
 }
 

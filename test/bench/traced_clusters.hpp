@@ -3,11 +3,6 @@
 #ifndef QUORATE_TEST_BENCH_TRACED_CLUSTERS_HPP
 #define QUORATE_TEST_BENCH_TRACED_CLUSTERS_HPP
 
-#include <signal.h>
-#include <sys/prctl.h>
-#include <sys/wait.h>
-#include <unistd.h>
-#include <array>
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/thread_pool.hpp>
@@ -20,7 +15,6 @@
 #include <quorate/host.hpp>
 #include <quorate/serve.hpp>
 #include <random>
-#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -34,59 +28,19 @@
 /// Each function measures one width.
 namespace quorate_bench {
 
-/// Child processes that count their costs, and report points to their parent.
-class child_processes {
-public:
-    explicit child_processes(std::size_t count) : tallies_{shared_tallies(count)} {
-        check(::pipe(pipe_.data()) == 0, "no pipe");
-    }
-    child_processes(child_processes const&) = delete;
-    child_processes& operator=(child_processes const&) = delete;
-    ~child_processes() {
-        for (auto const child : children_) ::kill(child, SIGKILL);
-        for (auto const child : children_) ::waitpid(child, nullptr, 0);
-        for (int const end : pipe_) ::close(end);
-        ::munmap(tallies_.data(), tallies_.size_bytes());
-    }
-
-    /// Calls `work` in the next process, which runs until it is killed.
-    template <class Work>
-    void start(Work work) {
-        auto const child = ::fork();
-        check(child >= 0, "no process");
-        if (child != 0) return children_.push_back(child);
-        ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-        trace::process_node = children_.size();
-        counted = &tallies_[children_.size()];
-        counted->process = ::getpid();
-        work();
-        std::abort();
-    }
-    /// For a child: writes through `target`, and reports the result.
-    template <class Target>
-    void run_load(boost::asio::io_context& context, Target& target, settings const& how) {
-        auto const report = [this](point const& p) {
-            check(::write(pipe_[1], &p, sizeof p) == sizeof p, "no answer");
-        };
-        closed_loop load{target, context.get_executor(), operation::write, how, tallies_, report};
-        load.begin();
-        context.run();
-    }
-    /// For the parent: waits for the next report.
-    point next_report(settings const& how) {
-        ::alarm(60 + static_cast<unsigned>(how.per_point / std::chrono::seconds{1}));
-        point p;
-        check(::read(pipe_[0], &p, sizeof p) == sizeof p, "the cluster did not answer in time");
-        ::alarm(0);
-        check(p.failed == 0, "writes have failed");
-        return p;
-    }
-
-private:
-    std::span<tally> tallies_;
-    std::array<int, 2> pipe_{};
-    std::vector<::pid_t> children_;
-};
+/// For a child: writes through `target`, and reports the result.
+template <class Target>
+void run_load(child_processes& children, boost::asio::io_context& context, Target& target,
+              settings const& how) {
+    auto const load = children.make_load(target, context.get_executor(), operation::write, how);
+    load->begin();
+    context.run();
+}
+inline point next_write_report(child_processes& children, settings const& how) {
+    auto const p = children.next_report(how);
+    check(p.failed == 0, "writes have failed");
+    return p;
+}
 
 /// Three servers, and a `quorate::client` that writes in a session from a fourth process.
 inline point remote_writes(settings const& how) {
@@ -117,9 +71,9 @@ inline point remote_writes(settings const& how) {
         boost::asio::io_context context{1};
         auto const work = boost::asio::make_work_guard(context);
         quorate::client<sink> client{context.get_executor(), {.servers = {addresses[3]}}};
-        children.run_load(context, client, how);
+        run_load(children, context, client, how);
     });
-    return children.next_report(how);
+    return next_write_report(children, how);
 }
 
 /// Proposes each command to a random one of the groups that a host leads.
@@ -172,12 +126,12 @@ inline point group_writes(settings how, std::uint32_t groups) {
             while (host.status().resting != groups) context.run_for(std::chrono::milliseconds{20});
             context.run_for(std::chrono::milliseconds{200});  // the others look before any wakes
             led_groups target{host, self.id.value};
-            children.run_load(context, target, how);
+            run_load(children, context, target, how);
         });
-    auto all = children.next_report(how);
+    auto all = next_write_report(children, how);
     auto const own_rate = all.per_second;
     for (std::size_t i = 1; i < members.size(); ++i)
-        all.per_second += children.next_report(how).per_second;
+        all.per_second += next_write_report(children, how).per_second;
     all.each = costs::of_one({}, all.each, all.per_second / own_rate);
     return all;
 }
