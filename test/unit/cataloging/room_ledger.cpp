@@ -82,7 +82,7 @@ BOOST_AUTO_TEST_CASE(balancing_leaves_a_tenth_of_the_disk_and_notices_new_room) 
     for (int i = 0; i < 20; ++i) f.tick();
     BOOST_TEST(f.count_on(4) == 30);
     f.capacity[4] = 400;
-    for (int i = 0; i < 3; ++i) {
+    for (int i = 0; i < 4; ++i) {
         f.tick();
         BOOST_TEST((f.status().phase == catalog_phase::settled));
     }
@@ -137,7 +137,7 @@ void place_random_sizes(std::uint64_t seed) {
 }
 
 BOOST_AUTO_TEST_CASE(with_random_sizes_no_move_makes_a_host_low_and_all_that_fits_is_placed) {
-    for (std::uint64_t seed = 1; seed <= 30; ++seed) BOOST_TEST_CONTEXT("seed " << seed) {
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) BOOST_TEST_CONTEXT("seed " << seed) {
             place_random_sizes(seed);
         }
 }

@@ -20,7 +20,7 @@
 namespace catalog_test {
 
 /// A scheduler, and a model of hosts that obey it blindly. Sizes are in MiB. A move writes nothing
-/// until its last second, and a host reports the measurement of the second before.
+/// until its last second, and a host reports a measurement that is two seconds old.
 struct sized_hosts : scene {
     static constexpr std::int64_t reserve = 20;
     struct model_group {
@@ -90,7 +90,7 @@ struct sized_hosts : scene {
     }
     void settle() {
         if (work) work->examine_all();
-        for (int idle = 0; idle < 5; idle = work->is_exhausted() ? idle + 1 : 0) {
+        for (int idle = 0; idle < 6; idle = work->is_exhausted() ? idle + 1 : 0) {
             BOOST_REQUIRE_MESSAGE(now < 1000s, "placement does not settle");
             tick();
         }
@@ -138,7 +138,8 @@ private:
     }
     void send_report(std::uint64_t id, host_view& h) {
         auto const present = measure(id);
-        auto const old = std::exchange(measured.try_emplace(id, present).first->second, present);
+        auto& history = measured.try_emplace(id, 2U, present).first->second;
+        auto const old = std::exchange(history[0], std::exchange(history[1], present));
         cataloging::report r{.host = {.is_full = old.first < -reserve, .disk = old.second}};
         for (auto const& [number, g] : groups) {
             if (!g.is_reported) r.replicas.push_back(describe(number, g, id));
@@ -171,7 +172,7 @@ private:
     std::optional<scheduler> work;
     cataloging::effects out;
     std::map<std::uint64_t, host_timers> timers;
-    std::map<std::uint64_t, std::pair<std::int64_t, disk_facts>> measured;
+    std::map<std::uint64_t, std::vector<std::pair<std::int64_t, disk_facts>>> measured;
 };
 
 }  // namespace catalog_test
