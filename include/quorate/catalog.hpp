@@ -63,7 +63,8 @@ public:
 
     /// Creates those of the groups that do not exist, each exactly once, with this many replicas
     /// (0: `catalog_options::replicas`). A group begins with fewer if there are fewer hosts, or if
-    /// a minority of its hosts is down or full. `host::async_create` names the hosts and the quorum system.
+    /// a minority of its hosts is down or full. `host::async_create` names the hosts and the
+    /// quorum system.
     ///
     /// Completes when each has committed its first entry, however long that takes. Errors:
     /// wrong_group (a number was destroyed, and nothing is created; or a program declines a group),
