@@ -118,6 +118,11 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} is {{ $value }} log entries behind; check its disk and network"
+      - alert: QuorateDamaged
+        expr: quorate_damaged == 1
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.instance }} has a damaged database; check its disk, and replace it"
       - alert: QuorateRepairs
         expr: quorate_repairs == 1 or quorate_host_groups_repairing > 0
         for: 15m
@@ -193,7 +198,7 @@ groups:
         for: 15m
         labels: {severity: ticket}
         annotations:
-          summary: "{{ $labels.instance }} has {{ $value }} groups with a missing replica or an old address; run quoratectl groups trouble"
+          summary: "{{ $labels.instance }} has {{ $value }} groups with a missing or damaged replica, or an old address; run quoratectl groups trouble"
       - alert: QuorateGroupsLagging
         expr: quorate_host_groups_in_trouble{trouble="lagging"} > 0
         for: 30m

@@ -16,6 +16,7 @@
 #include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
 #include <span>
+#include <string>
 #include <type_traits>
 #include <utility>
 
@@ -217,7 +218,7 @@ concept batching_machine =
 /// A machine whose `apply` finishes later, on the program's own loop or workers. It has a member
 /// type `result`, and only `void apply(std::span<command>, std::span<result>, turn_done)`, without
 /// the second span if the result is void. It gets batches as a `batching_machine` does. The node
-/// calls nothing else of the machine until the `turn_done` is called.
+/// calls nothing else of the machine, except `check_storage`, until the `turn_done` is called.
 ///
 /// A node that stops waits for that call for one election timeout. After that, the machine lives
 /// until the call, which may destroy it; so it must not own the thread that calls. Not on hosts.
@@ -228,7 +229,7 @@ concept deferring_machine = machines::takes_completion<M>;
 /// constexpr bool loads_in_place = true`. A node never makes a second one, and `load` replaces the
 /// state of the only one while no `apply`, query or save runs. If it fails, the node stops. The
 /// node makes all calls on `node_options::machine`, or else on its own executor, except
-/// `sync_commits` and the `save` of a frozen state. Not on hosts.
+/// `sync_commits`, the `save` of a frozen state, and those about damage. Not on hosts.
 ///
 /// - Unless it is a `durable_machine`, every start loads a snapshot.
 /// - If it is one, it needs `sync_commits` instead of `fresh`. The node commits an empty position
@@ -293,6 +294,29 @@ concept syncing_machine = durable_machine<M> && requires(M const& m) {
     { m.sync_commits() } -> std::same_as<std::uint64_t>;
 };
 
+/// A machine that reports damage to its storage (doc/durable_machines.md). `std::string
+/// storage_damage() const` returns one line about the damage that any of its functions has found,
+/// or an empty string. The node calls it between commands and queries, on any thread, possibly
+/// during `check_storage`, `sync_commits` or the `save` of a frozen state. It must not block. If it
+/// throws, that counts as damage.
+///
+/// A damaged node keeps running, but hands over its leadership and begins no snapshot. An autopilot
+/// replaces it. A function that cannot read what it needs must still throw.
+template <class M>
+concept damage_reporting_machine = requires(M const& m) {
+    { m.storage_damage() } -> std::same_as<std::string>;
+};
+
+/// A machine that also looks for damage in the background. `std::uint64_t check_storage() const`
+/// verifies the next few mebibytes, and returns how many bytes it has read. It returns 0 at the end
+/// of a pass, and the next call begins another. `node_options::check_bytes_per_second` sets the
+/// pace. The calls run one at a time on the disk executor, during any other call except this
+/// machine's `load`, and a stop waits for them. An exception is logged, and is not damage.
+template <class M>
+concept self_checking_machine = damage_reporting_machine<M> && requires(M const& m) {
+    { m.check_storage() } -> std::same_as<std::uint64_t>;
+};
+
 }  // namespace quorate::inline v1
 
 namespace quorate::inline v1::machines {
@@ -353,6 +377,14 @@ constexpr void warn_of_ignored_store() {
         QUORATE_WARN_IF_PUBLIC(M, save_files,
                                "state_machine: save_files is ignored without static constexpr "
                                "bool loads_in_place = true");
+    if constexpr (!damage_reporting_machine<M>)
+        QUORATE_WARN_IF_PUBLIC(M, storage_damage,
+                               "state_machine: storage_damage is ignored; it must be public "
+                               "std::string storage_damage() const");
+    else if constexpr (!self_checking_machine<M>)
+        QUORATE_WARN_IF_PUBLIC(M, check_storage,
+                               "state_machine: check_storage is ignored; it must be public "
+                               "std::uint64_t check_storage() const");
 }
 
 /// Checks what a machine saves.

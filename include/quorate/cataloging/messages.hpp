@@ -95,6 +95,7 @@ struct replica_report {
     since<2, bool> is_exposed{};              ///< known only to a leader
     since<2, bool> follows{};                 ///< it knows a leader and has its vote, but may lag
     since<2, log_id> log_end{};               ///< only while it runs and knows no leader
+    since<2, bool> is_damaged{};              ///< it runs, and its state machine reports damage
     friend bool operator==(replica_report const&, replica_report const&) = default;
 
     /// Precondition: it leads. Every later configuration of the group has a higher ID.
@@ -132,10 +133,10 @@ struct order {
 inline constexpr log_id end_of_group{{UINT64_MAX}, {UINT64_MAX}};
 
 /// Whether the order proves that this replica is not needed (rule: deletion-needs-proof). An
-/// order with `from` is for a member, and only while it is stopped
+/// order with `from` is for a member, and only while it is stopped or damaged
 /// (rule: stopped-replicas-are-rebuilt).
 inline bool may_delete(order const& o, replica_report const& r) {
-    if (o.from && r.state != replica_state::stopped) return false;
+    if (o.from && r.state != replica_state::stopped && !r.is_damaged) return false;
     return r.store == o.store && (!r.cluster || (r.cluster == o.cluster && r.configured <= o.at));
 }
 

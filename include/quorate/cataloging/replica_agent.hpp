@@ -69,6 +69,7 @@ public:
             auto& p = orders_[number];
             if (!p) p = std::make_shared<progress>(progress{now()});
             if (!p->result) p->result = advance(o, p);
+            if (p->result) blame_failed_save(o.group, *p->result);
             if (p->result) table_.put(describe(o.group));
         }
         // A restore resumes all replicas in batches, and saving after each would take quadratic
@@ -170,6 +171,7 @@ private:
     }
     static void add_status(node_status const& s, hosting::group_image const& image,
                            replica_report& r) {
+        r.is_damaged = s.damage.has_value();
         r.follows = s.leader && !s.repairs;
         if (!s.leader) r.log_end = image.log.id_at(image.log.last());
         bool const is_current = *r.follows && !hosting::is_lagging(s);
@@ -206,6 +208,14 @@ private:
             case order_kind::erase: return erase(o);
             default: return suspend(o);
         }
+    }
+    /// A new member cannot catch up while its leader cannot save, and must not be blamed for that.
+    void blame_failed_save(group_id group, failure& result) {
+        if (result.code != errc::catch_up_failed) return;
+        auto const view = replicas_.view_of(group);
+        if (!view || !view->running) return;
+        if (auto own = view->running->status().snapshots.failure)
+            result = {errc::machine_failed, std::move(own.text)};
     }
     outcome prepare(group_id group, bool has_begun) {
         auto const view = replicas_.view_of(group);

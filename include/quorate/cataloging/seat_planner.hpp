@@ -51,8 +51,9 @@ private:
     step choose() const {
         step blocked;
         for (auto const plan :
-             {&seat_planner::shrink, &seat_planner::repair, &seat_planner::grow,
-              &seat_planner::drain, &seat_planner::shed, &seat_planner::improve}) {
+             {&seat_planner::shrink, &seat_planner::repair, &seat_planner::repair_damage,
+              &seat_planner::grow, &seat_planner::drain, &seat_planner::shed,
+              &seat_planner::improve}) {
             auto s = (this->*plan)();
             if (s.is_possible()) return s;
             if (!blocked) blocked = std::move(s);
@@ -241,13 +242,37 @@ private:
         }
         return blocked;
     }
+    /// A damaged replica still votes, and has the log. A move deletes it only after an intact
+    /// leader has made a new copy (rule: damaged-copies-are-replaced).
+    step repair_damage() const {
+        step blocked;
+        auto const may_lead = [&](seat const& s) { return s.votes && !s.witness && works(s); };
+        if (*g_.leader->is_damaged) {
+            if (std::ranges::any_of(seats_, may_lead)) return {};  // it is handing over
+            return {step_kind::obstacle, g_.leader->host,
+                    "has a damaged replica, which is kept because no intact replica can take over; "
+                    "start the group's other hosts, or restore it (doc/repair.md)"};
+        }
+        for (auto const& s : seats_) {
+            if (!g_.is_damaged(s)) continue;
+            if (auto next = replace_safely(s); next.is_possible()) return next;
+            if (!g_.all.is_calm || !g_.is_quiet) continue;  // a host may soon be able to take it
+            bool const fits_again = g_.missing_on(s.who.id) <= g_.bytes;
+            if (auto next = rebuild(s); next && fits_again) return next;
+            blocked = {step_kind::obstacle, s.who.id,
+                       "has a damaged replica, which is kept because the group needs it, and no "
+                       "other host can take one; add a host, or see doc/repair.md"};
+        }
+        return blocked;
+    }
     /// Only a majority is spread again later, so another system must survive the same zones.
     step replace_safely(seat const& s) const {
         auto const& old = host_of(s);
-        auto const* const reason = old.is_unstable ? "keeps failing"
-                                   : old.is_lost() ? "is dead"
-                                   : old.is_full   ? "is full"
-                                                   : "cannot run it";
+        auto const* const reason = old.is_unstable    ? "keeps failing"
+                                   : old.is_lost()    ? "is dead"
+                                   : g_.is_damaged(s) ? "has a damaged replica"
+                                   : old.is_full      ? "is full"
+                                                      : "cannot run it";
         return replace(s, reason, [&](host_view const& h) {
             bool const stays_alone = (voters_near(old, s) | voters_near(h, s)).empty();
             return is_majority() || stays_alone || !tips_zone(h, s, rule_.voters());
@@ -284,12 +309,12 @@ private:
                          : "has no working replica, and no other host can take one; repair it, or "
                            "add a host"};
     }
-    /// Deletes a stopped replica, which `readmit` then makes again. An older host would not check
-    /// that it is still stopped (rule: stopped-replicas-are-rebuilt).
+    /// Deletes a stopped or damaged replica, which `readmit` then makes again. An older host would
+    /// not check that it is still stopped (rule: stopped-replicas-are-rebuilt).
     step rebuild(seat const& s) const {
         auto const& h = host_of(s);
         if (h.health != host_health::working || h.is_full || !h.is_extended || g_.lacks(s) ||
-            g_.on(s.who.id)->state != replica_state::stopped)
+            (g_.on(s.who.id)->state != replica_state::stopped && !g_.is_damaged(s)))
             return {};
         seat_rule const rule{g_.all.quorums, *g_.leader};
         auto const facts = present_facts(g_, rule);
@@ -299,7 +324,9 @@ private:
         auto next = step::local(
             {s.who.id}, {order_kind::erase, g_.group, g_.uuid, s.who.store, g_.leader->horizon()});
         next.what.from = next.subject = s.who.id;
-        next.reason = "cannot run its replica, so that is deleted and made again";
+        next.reason = g_.is_damaged(s)
+                          ? "has a damaged replica, so that is deleted and made again"
+                          : "cannot run its replica, so that is deleted and made again";
         return next;
     }
     /// Otherwise the host would take the leadership after each start, and crash with it.

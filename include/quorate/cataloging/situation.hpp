@@ -99,7 +99,7 @@ struct situation {
 
 enum class seat_health : std::uint8_t {
     working,
-    lagging,  ///< or starting, or without a leader
+    lagging,  ///< or starting, damaged, or without a leader
     silent,   ///< or stopped, and it may still return
     missing,  ///< its host lacks this store
     failed,
@@ -188,6 +188,7 @@ struct group_view {
         return all.host(s.who.id).responds() && !lacks(s) &&
                on(s.who.id)->state < replica_state::stopped;
     }
+    bool is_damaged(seat const& s) const { return runs(s) && *on(s.who.id)->is_damaged; }
     /// Whether this member's store exists, or may return with its host.
     bool may_have_store(seat const& s) const {
         return all.host(s.who.id).responds() ? !lacks(s) : !all.known.is_gone(s.who.id);
@@ -202,6 +203,7 @@ struct group_view {
             return is_long_stopped ? seat_health::failed : seat_health::silent;
         if (h.is_full && !is_catalog())
             return h.is_long_full ? seat_health::failed : seat_health::lagging;
+        if (r->is_damaged) return seat_health::lagging;
         return r->state == replica_state::current ? seat_health::working : seat_health::lagging;
     }
     /// Whether the members for which `is_up(seat const&)` holds are a quorum.

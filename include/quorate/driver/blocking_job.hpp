@@ -65,8 +65,8 @@ private:
 /// once. A job is prepared by a `begin` on the node's strand, done by `run` where it may block, and
 /// taken by `end` on the strand again. The strand does not touch meanwhile what `run` uses.
 /// An answer for `none` only starts a batch.
-enum class lane : std::uint8_t { disk, machine, save, fetch, send, lend, none };
-inline constexpr std::size_t lane_count = 6;
+enum class lane : std::uint8_t { disk, machine, save, fetch, send, lend, check, none };
+inline constexpr std::size_t lane_count = 7;
 
 /// Whether the jobs on snapshots wait in a queue that the nodes of a host share.
 template <class Policies>

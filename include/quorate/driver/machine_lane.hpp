@@ -139,6 +139,11 @@ public:
             applied_bytes_ += store_type::mark_bytes;
     }
     bool is_busy() const { return busy_; }
+    /// Whether no turn, save or load has the machine to itself.
+    bool is_free() const { return !busy_ && !rests_ && !awaits_state_; }
+    /// While its storage is being checked, the machine must not be replaced or destroyed.
+    bool is_checking() const { return is_checking_; }
+    void set_checking(bool is_checking) { is_checking_ = is_checking; }
     /// Whether the next turn only resets fields of the state, and may block.
     bool is_reset_next() const { return !busy_ && turn_.is_reset_next; }
 
@@ -191,7 +196,7 @@ public:
     bool begin(Raft const& raft, read_waiters& reads, bool has_callers, cluster_id cluster,
                instant now) {
         reached_point_ = false;
-        if (busy_ || rests_ || awaits_state_) return false;
+        if (!is_free()) return false;
         if (point_ == never && turn_.past.payload_bytes != 0) pass_point();
         if (is_at_point()) return false;
         if (runs_.get_or_make().empty()) {
@@ -350,6 +355,7 @@ private:
     bool rests_ = false;
     bool awaits_state_ = false;
     bool is_overdue_ = false;
+    bool is_checking_ = false;
     bool within_disk_ = false;
     bool reached_point_ = false;  ///< by the last turn
     bool was_cut_ = false;        ///< the time of the last turn was over before its reads had run

@@ -149,14 +149,19 @@ public:
     // Before the node listens it sends nothing: `send` gives false.
 
     bool send(parcel&& p) {
-        report_disk(p.message, disk_level_, snapshot_bytes_max_);
+        report_disk(p.message, disk_level_, is_damaged_ ? damage_mark : snapshot_bytes_max_);
         return endpoint_ && endpoint_->send(std::move(p));
     }
     /// From now on, replies to heartbeats tell the leader if this level is full.
     void set_disk_level(disk_level level) { disk_level_ = level; }
     disk_level own_disk_level() const { return disk_level_; }
     /// Those replies also ask for a snapshot of at most this size, unless it is 0.
-    void set_snapshot_bytes_max(std::uint64_t bytes) { snapshot_bytes_max_ = bytes; }
+    void set_snapshot_bytes_max(std::uint64_t bytes) {
+        snapshot_bytes_max_ = bytes == damage_mark ? 0 : bytes;
+    }
+    /// They report a damaged state machine instead.
+    void set_damaged(bool is_damaged) { is_damaged_ = is_damaged; }
+    bool is_damaged() const { return is_damaged_; }
     void flush() {
         if (endpoint_) endpoint_->flush();
     }
@@ -289,6 +294,7 @@ private:
     cluster_id cluster_;  // none as long as this node is bound to none
     core::on_demand<parcel> kept_;
     disk_level disk_level_ = disk_level::ample;
+    bool is_damaged_ = false;
     std::uint64_t snapshot_bytes_max_ = 0;
 };
 

@@ -209,6 +209,9 @@ public:
 
     void defer_preference(member_id who, instant until) { raft_->defer_preference(who, until); }
     bool is_full(node_id id) { return disk_level::full <= waiters_.disk_level_of(id); }
+    bool is_damaged(node_id id) const {
+        return id == options_.id ? network_.is_damaged() : waiters_.full().is_damaged(id);
+    }
 
     /// See raft::note_disk_levels(). A full member that gets a smaller snapshot counts as having
     /// room, but only while no quorum needs a full member.

@@ -22,6 +22,7 @@
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
 #include <quorate/driver/space_monitor.hpp>
+#include <quorate/driver/storage_check.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/stuck_log.hpp>
 #include <quorate/driver/type_record.hpp>
@@ -36,6 +37,7 @@
 #include <quorate/space.hpp>
 #include <quorate/turn_done.hpp>
 #include <quorate/work_progress.hpp>
+#include <string>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -133,6 +135,7 @@ public:
         // 3. Snapshots may cut the log, so they come before the disk.
         keep_log_bounded();
         if (snapshots_.settle()) waiters_.tell_watchers(*pump_.raft());
+        decline_if_unfit();
 
         // 4. The disk. What a store in memory has made durable need not wait for the machine.
         use_disk(engine);
@@ -141,6 +144,7 @@ public:
         // 5. The jobs of snapshots, before the machine is busy again: it may never rest otherwise.
         for (auto const which : {lane::save, lane::fetch, lane::send, lane::lend})
             if (snapshots_.begin(which)) engine.start_job(which);
+        if (begin_check()) engine.start_job(lane::check);
 
         // 6. The state machine, and the answers that it gave.
         bool const has_more_to_apply = use_machine(engine);
@@ -208,7 +212,8 @@ public:
         if (!pump_.raft()) return says_.opening_due(pump_.now());
         bool const is_disk_busy = disk_use_ != disk_use::none && disk_use_ != disk_use::log;
         return std::min({pump_.deadline(is_disk_busy), waiters_.deadline(), admin_.deadline(),
-                         snapshots_.deadline(), conductor_.deadline(), space_deadline()});
+                         snapshots_.deadline(), conductor_.deadline(), space_deadline(),
+                         check_deadline()});
     }
 
     // ---- what may begin a batch
@@ -239,6 +244,7 @@ public:
     void run(lane which) {
         if (which == lane::disk) run_disk();
         else if (which == lane::machine) machine_.run();
+        else if (which == lane::check) check_->run(machine_.hosted());
         else snapshots_.run(which);
     }
     /// Whether the job that has just begun must run on the machine's executor, which by default is
@@ -256,14 +262,19 @@ public:
     /// See snapshots::queue().
     bool queue_snapshot_job(lane which) { return snapshots_.queue(which); }
     bool has_large_state() const { return snapshots_.has_large_state(); }
-    work_progress const* progress_of(lane which) const { return snapshots_.progress_of(which); }
+    work_progress const* progress_of(lane which) const {
+        static constexpr work_progress unknown;  // so a check that hangs loses its turn
+        return which == lane::check ? &unknown : snapshots_.progress_of(which);
+    }
     /// Takes what `run` gave, or a sync that was submitted.
     void end(lane which) {
         if (which == lane::disk) end_disk();
+        else if (which == lane::check) end_check();
         else if (which != lane::machine) snapshots_.end(which);
         else if (machine_.is_suspended()) is_suspended_ = true;
         else end_turn();
         if (which == lane::save) conductor_.on_save_job();
+        if (which == lane::save || which == lane::check) note_damage();
     }
     /// Whether the disk's job on a host also destroys the state machine. Callers may keep a stopped
     /// node, while the host opens or deletes its database (rule: databases-follow-replicas).
@@ -358,11 +369,14 @@ private:
     }
     void on_letter(mail::aged& a) {
         says_.show_certificate(a.certificate);
-        if (pump_.raft()) decline_if_unfit();
+        decline_if_unfit();
     }
-    /// A node whose certificate has expired, or whose log is stuck, should not lead.
+    /// A node should not lead if its certificate has expired, its log is stuck, or it could not
+    /// send its state to another member (rule: damaged-copies-are-replaced).
     void decline_if_unfit() {
-        pump_.decline_office(says_.board().now().certificate.is_expired || stuck_.is_stuck());
+        if (!is_open() || !pump_.works()) return;
+        pump_.decline_office(says_.board().now().certificate.is_expired || stuck_.is_stuck() ||
+                             is_damaged() || snapshots_.cannot_save());
     }
 
     // ---- the steps of a batch
@@ -418,6 +432,7 @@ private:
         // A reset replaces the machine at work, which may share data with a frozen state.
         bool const resets = machine_.is_reset_next();
         if (resets && snapshots_.is_saving()) return false;
+        if (resets && machine_.is_checking()) return false;
         if (!machine_.begin(*pump_.raft(), *waiters_.reads, waiters_.writes->has_proposals(),
                             network_.cluster(), pump_.now()))
             return false;
@@ -459,6 +474,53 @@ private:
                 says_.tell(
                     events::applied{machine_.applied(), options_.clock.now() - machine_.began()});
         if (!is_open()) waiters_.reads->fail_all(not_running(pump_.bad()));
+        note_damage();
+    }
+
+    // ---- damage to the machine's storage (rule: damaged-copies-are-replaced)
+
+    bool is_damaged() const { return says_.board().now().damage.has_value(); }
+    /// If the machine is not free, the job that uses it ends with another call.
+    void note_damage() {
+        if (machine_.hosted().reports_damage() && is_open() && machine_.is_free())
+            if (auto text = damage_of(machine_.hosted()); text.empty() == is_damaged())
+                show_damage(std::move(text));
+    }
+    [[gnu::cold]] void show_damage(std::string text) {
+        says_.notice(text.empty() ? "the state machine reports no damage any more"
+                                  : "the state machine's storage is damaged: " + text +
+                                        "; check the disk, and see doc/repair.md");
+        core::on_demand<std::string> shown;
+        if (!text.empty()) shown.get_or_make(std::move(text));
+        says_.board().set(&node_status::damage, std::move(shown));
+        network_.set_damaged(is_damaged());
+        decline_if_unfit();
+    }
+    /// The replicas of a host share its rate equally.
+    std::uint64_t check_rate() const {
+        auto rate = options_.check_bytes_per_second;
+        if constexpr (queues_snapshot_jobs<Policies>)
+            rate /= std::max<std::uint64_t>(Policies::replica_count(options_), 1);
+        return std::max<std::uint64_t>(rate, 1);
+    }
+    bool may_check() const {
+        return machine_.hosted().checks_storage() && options_.check_bytes_per_second != 0 &&
+               conductor_.runs() && pump_.works() && machine_.is_free() &&
+               !machine_.is_checking() && !is_damaged();
+    }
+    bool begin_check() {
+        if (!may_check()) return false;
+        if (!check_) check_.get_or_make(pump_.now(), check_rate(), pump_.raft()->self().store.low);
+        machine_.set_checking(check_->due_at() <= pump_.now());
+        return machine_.is_checking();
+    }
+    void end_check() {
+        machine_.set_checking(false);
+        if (auto const bad = check_->end(pump_.now(), check_rate()))
+            says_.notice(bad.text + "; retrying in an hour");
+    }
+    instant check_deadline() const {
+        return check_ && may_check() ? check_->due_at() : instant::max();
     }
 
     // ---- the disk
@@ -495,6 +557,7 @@ private:
     bool begin_disk() {
         // The log is closed last: its lock guards all that a node uses, also the snapshots.
         if (conductor_.is_closing() && (machine_.is_busy() || snapshots_.is_busy())) return false;
+        if (conductor_.is_closing() && machine_.is_checking()) return false;
         if (disk_use_ != disk_use::none) return false;
         if (must_record_types()) disk_use_ = disk_use::types;
         else if (conductor_.begin_saving_origin()) disk_use_ = disk_use::origin;
@@ -687,6 +750,7 @@ private:
     conductor<Policies> conductor_;
     std::conditional_t<measures_disk, space_monitor, unmeasured_space> space_;
     stuck_log stuck_;
+    core::on_demand<storage_check> check_;
     status_waiters status_waiters_;
     core::on_demand<failure> types_failure_;  ///< from the job that writes the record
     shortage_pause types_pause_;  ///< before the record is written again after a failure

@@ -59,6 +59,8 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
                                "', or advertise the old address"});
     };
     if (s.leader) {
+        if (s.damage)
+            return add(trouble::degraded, [&] { return "its storage is damaged: " + *s.damage; });
         if (!lacking && old_address) return add(trouble::degraded, has_moved);
         if (!lacking && is_lagging(s))
             return add(trouble::lagging, [&]() -> std::string {

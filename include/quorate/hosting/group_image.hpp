@@ -71,6 +71,7 @@ public:
         return at == by_group_.end() ? nullptr : *at->second;
     }
     /// In ascending order.
+    std::size_t size() const { return by_group_.size(); }
     std::vector<group_id> groups() const {
         std::vector<group_id> all;
         all.reserve(by_group_.size());

@@ -98,6 +98,11 @@ struct hosted_policies : Policies {
         return group_store::log_of(o.store).directories().sync_machines();
     }
 
+    template <class Options>
+    static std::uint64_t replica_count(Options const& o) {
+        return group_store::log_of(o.store).group_count();
+    }
+
     static constexpr bool queues_snapshot_jobs = true;
     /// The engine calls it instead of posting the job to `disk`.
     template <class Options, class Job>
@@ -136,7 +141,8 @@ node_options<Hosted> options_of_group(host_options<Policies>& o, group_id group,
             .leader_wait = o.node.leader_wait,
             .addresses = o.addresses,
             .drain_before_transfer = o.node.drain_before_transfer,
-            .witness = o.witness};
+            .witness = o.witness,
+            .check_bytes_per_second = o.check_bytes_per_second};
 }
 
 /// A catalog does not depend on the limits and threads that a program has chosen for its own state

@@ -122,6 +122,8 @@ struct host_options {
     /// machine for each, but never calls it. A directory keeps the role with which it was created:
     /// with the other value here, opening it fails with store_foreign.
     bool witness = false;
+    /// As in `node_options`, but for all replicas together. Each gets an equal share.
+    std::uint64_t check_bytes_per_second = 1U << 20U;
 };
 
 }  // namespace quorate::inline v1

@@ -45,7 +45,7 @@ enum class trouble : std::uint8_t {
     stalled,     ///< its disk or its state machine makes no progress
     leaderless,  ///< it knows no leader, or waits for its group to be created
     /// It works, but a member's host lacks the group, as after the loss of a disk, or the group has
-    /// an outdated address for this host.
+    /// an outdated address for this host, or its state machine reports damage.
     degraded,
     /// It knows its leader, but lacks committed entries, as after a restart or during a move. Until
     /// it has caught up, its group may not survive the stop of another host.

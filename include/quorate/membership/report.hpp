@@ -124,6 +124,8 @@ struct member_report {
     /// It needs a snapshot, or lacks more entries than can be in flight. Only the leader
     /// knows this.
     since<2, bool> is_far_behind{};
+    /// See `node_status::damage`. Only the leader knows this of other members.
+    since<2, bool> is_damaged{};
 };
 
 /// The membership, as this node knows it.

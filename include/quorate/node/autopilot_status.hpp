@@ -47,7 +47,7 @@ enum class server_health : std::uint8_t {
     working,       ///< it answers, and keeps up with the log
     catching_up,   ///< it lags, but makes progress
     silent,        ///< it does not answer
-    cannot_store,  ///< it answers, but its disk is full or stalled, or it refuses entries
+    cannot_store,  ///< it answers, but its disk is full, stalled or damaged, or it refuses entries
     new_disk,      ///< another store answers at its address, under its ID
 };
 

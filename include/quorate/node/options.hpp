@@ -148,6 +148,9 @@ struct node_options {
     /// cannot join the wrong cluster. At most 127 bytes. An empty name matches any, so a running
     /// cluster can adopt a name, or drop it, in a rolling restart. It is not stored.
     std::string cluster_name{};
+    /// The average rate at which a `self_checking_machine` reads its storage. It pauses for an hour
+    /// after each pass. 0: no checks.
+    std::uint64_t check_bytes_per_second = 1U << 20U;
 };
 
 /// A failure (option_invalid) that names the option which is out of its bounds, or success. The

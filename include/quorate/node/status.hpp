@@ -137,6 +137,8 @@ struct node_status {
     /// This node has a state that is not regularly compared with those of the others. doc/repair.md
     /// lists the reasons.
     bool not_compared = false;
+    /// What a `damage_reporting_machine` reports. Use it like a `std::optional`.
+    core::on_demand<std::string> damage{};
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

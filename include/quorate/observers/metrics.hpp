@@ -228,6 +228,8 @@ inline void put_node(exposition& out, node_status const& now) {
     out.gauge("quorate_removed", "1 if the node was removed from its cluster.", now.removed);
     out.gauge("quorate_repairs", "1 while the node repairs its damaged log and cannot vote.",
               now.repairs);
+    out.gauge("quorate_damaged", "1 if the state machine reports damage to its storage.",
+              now.damage.has_value());
     out.gauge("quorate_behind", "1 if the node is far behind in applying the log.", now.behind);
     put_certificate(out, now.certificate);
     out.gauge("quorate_term", "The node's current Raft term.", now.term.value);

@@ -56,6 +56,7 @@ inline std::optional<change> readmit(situation const& s, autopilot_options const
 inline std::string why_moved(server const& voter, server const& spare) {
     if (!voter.is_failing() && owes_vote(voter, spare)) return "because that vote was only lent";
     if (!voter.is_failing()) return "so that the cluster survives the loss of more zones";
+    if (voter.is_damaged) return "because " + failure_text(voter);
     if (voter.health == server_health::silent)
         return "after a silence of " + time_text(voter.failed_for);
     return codecs::concat({"because node ", voter.id.value, " has not stored the log for ",

@@ -149,9 +149,12 @@ private:
         s.other_store = other;
         if (membership::is_valid_zone(m.announced_zone)) s.announced_zone = m.announced_zone;
         s.lacks_autopilot = m.lacks_autopilot;
+        s.is_damaged = m.is_damaged && health == server_health::cannot_store;
         s.failed_for = t.timer.failed_for;
         bool const answers = m.reachable == reachability::yes && health != server_health::silent;
-        s.can_vote = answers && !m.repairs && (health != server_health::cannot_store || m.is_full);
+        s.can_vote =
+            answers && !m.repairs &&
+            (health != server_health::cannot_store || m.is_full || (m.is_damaged && !m.refuses));
         s.has_newest = answers && seen.commit <= m.match;
         s.has_settled = o.stable_after <= t.timer.sound_for;
         for (auto const& vote : seen.lent_votes)
@@ -187,7 +190,7 @@ private:
                                    autopilot_options const& o) {
         if (m.other_store && m.reachable != reachability::yes) return server_health::new_disk;
         if (m.reachable == reachability::no) return server_health::silent;
-        if (m.refuses || m.is_full) return server_health::cannot_store;
+        if (m.refuses || m.is_full || m.is_damaged) return server_health::cannot_store;
         if (m.reachable == reachability::yes && t.kept_up && !m.repairs)
             return server_health::working;
         return t.stuck_for < o.stable_after ? server_health::catching_up

@@ -27,6 +27,7 @@ inline std::string name_of(server const& s) {
 /// Such as "node 3 is silent". Precondition: it is failing.
 inline std::string failure_text(server const& s) {
     assert(s.is_failing());
+    if (s.is_damaged) return name_of(s) + " has a damaged state";
     return name_of(s) + (s.health == server_health::silent         ? " is silent"
                          : s.health == server_health::cannot_store ? " cannot store the log"
                                                                    : " has a new disk");
@@ -92,7 +93,9 @@ inline std::vector<server const*> candidates_of(situation const& s, autopilot_op
 /// Gives the voter's seat in `seats` to the first candidate that may have it.
 inline prospect find_successor(situation const& s, server const& voter, seating& seats,
                                std::vector<server const*>& candidates) {
-    char const* why = "there is no working spare; start this server again, or a new one";
+    char const* why = voter.is_damaged
+                          ? "there is no working spare; start a new server, or see doc/repair.md"
+                          : "there is no working spare; start this server again, or a new one";
     bool const may_be_unlisted = unlisted_decide(s.quorum, seats);
     auto const weakens = [&, now = seats] {
         auto const most = failures_counted(now.size());

@@ -99,6 +99,7 @@ tests:
       - {eval_time: 29m, alertname: QuorateSlowDisk}
       - {eval_time: 29m, alertname: QuorateNodeLags}
       - {eval_time: 29m, alertname: QuorateRepairs}
+      - {eval_time: 29m, alertname: QuorateDamaged}
       - {eval_time: 29m, alertname: QuorateExposed}
       - {eval_time: 29m, alertname: QuorateCertificateExpires}
       - {eval_time: 29m, alertname: QuorateSnapshotFails}
@@ -137,6 +138,7 @@ tests:
       - {series: 'quorate_commit_index{job="quorate", instance="j"}', values: '200005x30'}
       - {series: 'quorate_applied_index{job="quorate", instance="k"}', values: '5x30'}
       - {series: 'quorate_repairs{job="quorate", instance="l"}', values: '1x30'}
+      - {series: 'quorate_damaged{instance="l"}', values: '1x30'}
       - {series: 'quorate_exposed{job="quorate", instance="l"}', values: '1x30'}
       - {series: 'quorate_states_differ_total{job="quorate", instance="l"}', values: '0x9 1x20'}
       - {series: 'quorate_certificate_needs_renewal{job="quorate", instance="o"}', values: '1x30'}
@@ -254,6 +256,12 @@ tests:
             exp_annotations:
               summary: "u is repairing a log, and cannot vote; stop no other server"
       - eval_time: 29m
+        alertname: QuorateDamaged
+        exp_alerts:
+          - exp_labels: {instance: l, severity: ticket}
+            exp_annotations:
+              summary: "l has a damaged database; check its disk, and replace it"
+      - eval_time: 29m
         alertname: QuorateStatesDiffer
         exp_alerts:
           - exp_labels: {job: quorate, instance: l, severity: page}
@@ -354,7 +362,7 @@ tests:
         alertname: QuorateGroupsDegraded
         exp_alerts:
           - exp_labels: {job: quorate, instance: a, trouble: degraded, severity: ticket}
-            exp_annotations: {summary: "a has 2 groups with a missing replica or an old address; run quoratectl groups trouble"}
+            exp_annotations: {summary: "a has 2 groups with a missing or damaged replica, or an old address; run quoratectl groups trouble"}
       - eval_time: 15m
         alertname: QuorateHostFull
         exp_alerts:

@@ -222,6 +222,42 @@ BOOST_AUTO_TEST_CASE(a_drain_moves_a_seat_that_does_not_work) {
     }
 }
 
+// (rule: damaged-copies-are-replaced)
+BOOST_AUTO_TEST_CASE(a_damaged_replica_moves_or_is_rebuilt_once_it_does_not_lead) {
+    for (auto const* const zones : {"----", "--w-"}) {
+        scene s{zones};
+        s.on(1).is_damaged = true;
+        BOOST_TEST(!s.next());
+        std::swap(s.on(1).is_damaged, s.on(2).is_damaged);
+        BOOST_TEST(s.planned() == (ids{1, 3, 4}));
+        BOOST_TEST(s.next().why() == "host 2 has a damaged replica");
+    }
+    scene s{"---"};
+    s.on(2).is_damaged = true;
+    BOOST_TEST((s.orders(order_kind::erase, 2) && may_delete(s.next().what, s.on(2))));
+}
+
+BOOST_AUTO_TEST_CASE(a_damaged_replica_stays_while_its_group_needs_it) {
+    auto const is_kept = [](scene s, ids const& damaged, std::uint64_t blamed) {
+        for (auto const id : damaged) s.on(id).is_damaged = true;
+        return s.next().kind == step_kind::obstacle && s.next().subject.value == blamed;
+    };
+    scene single{"--", {1}};
+    single.all.options.replicas = 1;
+    BOOST_TEST(is_kept(single, {1}, 1));
+    BOOST_TEST(is_kept(scene{"--w"}, {2}, 2));
+    BOOST_TEST(is_kept(scene{"--w-"}, {1, 2}, 1));
+    BOOST_TEST(is_kept(scene{"---"}, {2, 3}, 3));
+    BOOST_TEST(is_kept(scene{"----"}, {1, 2, 3}, 1));
+    scene tight{"---"};
+    tight.on(1).bytes = 1U << 30U;
+    tight.host(2).disk.capacity = 2U << 30U;
+    BOOST_TEST(is_kept(tight, {2}, 2));
+    scene unanimous{"---"};
+    unanimous.use_thresholds({1, 2, 3}, {3, 3});
+    BOOST_TEST(is_kept(unanimous, {2}, 2));
+}
+
 // (rule: stopped-replicas-are-rebuilt)
 BOOST_AUTO_TEST_CASE(a_stopped_replica_is_rebuilt_in_place_while_the_others_work) {
     scene s{"---"};

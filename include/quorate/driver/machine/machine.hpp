@@ -21,6 +21,7 @@
 #include <quorate/state_machine.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
+#include <string>
 #include <type_traits>
 #include <utility>
 
@@ -61,6 +62,12 @@ private:
 
 /// The factory of a machine that loads in place.
 struct no_factory {};
+
+/// The calls of a `damage_reporting_machine`, which take its `machine_room`.
+struct damage_functions {
+    std::string (*report)(void*) = nullptr;
+    std::uint64_t (*check)(void*) = nullptr;
+};
 
 /// A machine at work; beside it what is saved of it, and the machine that a snapshot is loaded
 /// into. The two of them are touched where blocking jobs run.
@@ -114,6 +121,17 @@ public:
     static constexpr auto sync_function() -> std::uint64_t (*)(void*) {
         if constexpr (syncing_machine<Machine>) return &sync_commits;
         else return nullptr;
+    }
+    static own const& own_machine(void* room) {
+        return machines::unwrapped(static_cast<machine_room*>(room)->at_work_.machine());
+    }
+    static constexpr damage_functions damage_calls() {
+        damage_functions calls;
+        if constexpr (damage_reporting_machine<own>)
+            calls.report = [](void* room) { return own_machine(room).storage_damage(); };
+        if constexpr (self_checking_machine<own>)
+            calls.check = [](void* room) { return own_machine(room).check_storage(); };
+        return calls;
     }
     void freeze() { frozen_.take(at_work_.machine()); }
     failure save(writer& out) {
@@ -249,6 +267,7 @@ public:
             .discard = nothing,
             .use_level = [](void*, std::uint32_t) {},
             .sync_commits = nullptr,
+            .damage = {},
             .summary = [](void*) { return std::optional<state_summary>{}; },
             .find_data = [](void*, std::optional<state_summary>&,
                             bool) { return data_presence::none; },
@@ -321,6 +340,15 @@ public:
         assert(syncs());
         return call_->sync_commits(room_.get());
     }
+    bool reports_damage() const { return call_->damage.report != nullptr; }
+    bool checks_storage() const { return call_->damage.check != nullptr; }
+    /// These two may throw. They return nothing if the machine lacks the function.
+    std::string storage_damage() {
+        return reports_damage() ? call_->damage.report(room_.get()) : std::string{};
+    }
+    std::uint64_t check_storage() {
+        return checks_storage() ? call_->damage.check(room_.get()) : 0;
+    }
     /// Destroys the machine. Only the const functions may be called afterwards.
     void destroy() { room_.reset(); }
     failure save(writer& out) { return call_->save(room_.get(), out); }
@@ -375,6 +403,7 @@ private:
         void (*discard)(void*);
         void (*use_level)(void*, std::uint32_t);
         std::uint64_t (*sync_commits)(void*);
+        damage_functions damage;
         std::optional<state_summary> (*summary)(void*);
         data_presence (*find_data)(void*, std::optional<state_summary>&, bool);
         std::uint64_t (*state_digest)(void*);
@@ -417,6 +446,7 @@ private:
             .use_level = [](void* r,
                             std::uint32_t level) { static_cast<room*>(r)->use_level(level); },
             .sync_commits = room::sync_function(),
+            .damage = room::damage_calls(),
             .summary = [](void* r) { return static_cast<room*>(r)->summary(); },
             .find_data =
                 [](void* r, std::optional<state_summary>& own, bool may_compare) {

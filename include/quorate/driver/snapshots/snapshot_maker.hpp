@@ -10,6 +10,7 @@
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/storage_check.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/message.hpp>
@@ -77,6 +78,9 @@ public:
         }
         failed_ = guarded("the snapshot store", [&] {
             if (uses_machine()) {
+                // Its snapshot might displace an intact one (rule: damaged-copies-are-replaced).
+                if (auto const text = damage_of(machine); !text.empty())
+                    return failure{errc::machine_failed, "the storage is damaged: " + text};
                 if (auto f = machine.use_postponed_level()) return f;
                 if (auto f = machine.state_digest(digest_)) return f;
             }

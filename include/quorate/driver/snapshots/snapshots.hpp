@@ -344,6 +344,8 @@ public:
     /// Whether the job that has just begun in the lane `save` needs the machine for itself.
     bool uses_machine() const { return is_loading() || (maker_ && maker_->uses_machine()); }
     bool is_saving() const { return maker_ && maker_->is_busy(); }
+    /// Whether three saves in a row have failed, for another reason than a lack of space.
+    bool cannot_save() const { return failed_saves_ == 3; }
     /// Is a job under way, in any lane?
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
@@ -477,6 +479,7 @@ private:
     void tell_success() {
         failure_.reset();
         next_try_ = {};
+        failed_saves_ = 0;
     }
     static std::string in_seconds(duration d) {
         return std::to_string(std::chrono::ceil<std::chrono::seconds>(d).count()) + " s";
@@ -525,6 +528,7 @@ private:
         callers_.on_ended(errc::ok, report);
     }
     [[gnu::cold]] void fail_save(failure const& bad) {
+        if (bad.code != errc::store_full && !cannot_save()) ++failed_saves_;
         schedule_.failed(pump_.now());
         bool const is_full = bad.code == errc::store_full;
         if (is_full) receiver_.make_room();
@@ -768,6 +772,7 @@ private:
     bool install() {
         auto const* const head = receiver_.loaded();
         if (!head || machine_.is_busy() || (maker_ && maker_->uses_machine())) return false;
+        if (machine_.is_checking()) return false;
         bool const is_in_place = machine_.traits().loads_in_place;
         if (is_syncing() || is_loading() || (is_in_place && is_saving())) return false;
         failure bad;
@@ -819,6 +824,7 @@ private:
     std::uint64_t differences_ = 0;
     bool is_stopped_ = false;
     bool has_untyped_snapshot_ = false;
+    std::uint8_t failed_saves_ = 0;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
     std::atomic<bool> is_fetch_queued_{false};
     std::atomic<bool> is_send_queued_{false};

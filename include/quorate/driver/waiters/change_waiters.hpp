@@ -171,7 +171,8 @@ public:
                                  std::move(announced.zone),
                                  level && !announced.autopilot,
                                  pump_.is_full(m.who.id),
-                                 seen && seen->lags});
+                                 seen && seen->lags,
+                                 (seen || m.who == raft.self()) && pump_.is_damaged(m.who.id)});
             if (is_witness(m.who.store) || is_witness(raft.self().store)) return;
             r.level_possible = levels::common(r.level_possible, level.value_or(r.level));
         });

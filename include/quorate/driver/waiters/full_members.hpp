@@ -16,6 +16,10 @@
 
 namespace quorate::inline v1::driver {
 
+/// As a `snapshot_bytes_max`, this says that the sender's state machine is damaged. To earlier
+/// releases it is a size that no database fits.
+inline constexpr std::uint64_t damage_mark = 1;
+
 /// Reports a full disk in a heartbeat reply, in place of its state report. Earlier releases ignore
 /// a report without an index, so this needs no new protocol version.
 /// `snapshot_bytes_max` is the size of the largest snapshot that the sender still accepts.
@@ -26,7 +30,8 @@ inline void report_disk(message& m, disk_level level, std::uint64_t snapshot_byt
         reply->state = {{}, code, snapshot_bytes_max};
 }
 
-/// The members that have told their leader of a full disk (rule: full-disks-are-spared).
+/// The members that have told their leader of a full disk (rule: full-disks-are-spared), or of
+/// damage.
 class full_members {
 public:
     void on_reply(node_id from, messages::heartbeat_reply const& reply) {
@@ -45,6 +50,10 @@ public:
         auto const found = std::ranges::find(members_, id, &member::id);
         return found != members_.end() && found->snapshot_bytes_max != 0 &&
                bytes <= found->snapshot_bytes_max;
+    }
+    bool is_damaged(node_id id) const {
+        auto const found = std::ranges::find(members_, id, &member::id);
+        return found != members_.end() && found->snapshot_bytes_max == damage_mark;
     }
     /// As of the member's last reply; `ample` unless it is full.
     disk_level level_of(node_id id) const {

@@ -96,10 +96,11 @@ inline http_response status_response(node_status const& s, bool of_group = false
         .level_supported = text_or_null(s.witness ? "" : announcements::level_text(s.level_known)),
         .witness = s.witness ? payloads::flag{true} : std::nullopt,
         .exposed = s.is_leader() && has_witness ? payloads::flag{s.exposed} : std::nullopt,
-        .not_compared = s.not_compared ? payloads::flag{true} : std::nullopt};
+        .not_compared = s.not_compared ? payloads::flag{true} : std::nullopt,
+        .damage = text_or_null(s.damage ? *s.damage : "")};
     auto const omits = [](std::string_view name) {
         return name == "resting" || name == "disk" || name == "witness" || name == "exposed" ||
-               name == "not_compared";
+               name == "not_compared" || name == "damage";
     };
     json_writer out;
     return json_response(200, write_fields(out.begin_object(), m, omits).end_object());

@@ -92,6 +92,7 @@ struct status {
     flag witness{};       ///< absent for a server
     flag exposed{};       ///< absent unless it leads a cluster with a witness
     flag not_compared{};  ///< absent unless its state is not compared with the others
+    text damage{};        ///< absent unless its state machine reports damage
 };
 
 struct member {

@@ -51,6 +51,8 @@ inline std::string why_not_ready(node_status const& status) {
     if (status.joining) return "the change that admits this node is not committed yet";
     if (disk_level::full <= status.disk.level && !status.is_leader())
         return "this node's disk is full; free some space";
+    if (status.damage && !status.is_leader())
+        return "this node's state is damaged; replace the node (doc/repair.md)";
     return status.behind ? "this node is far behind in applying the log" : "";
 }
 

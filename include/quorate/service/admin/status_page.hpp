@@ -173,6 +173,7 @@ inline html node_section(node_status const& status, std::optional<cluster_view> 
                            percent_of(snapshots.done, snapshots.of)});
     if (status.not_compared)
         facts += fact("half", "State", html{"Not compared with the other nodes"});
+    if (status.damage) facts += fact("whole", "The state is damaged", *status.damage);
     if (snapshots.failure)
         facts += fact("whole", "The last snapshot failed", snapshots.failure.text);
     if (!status.text.empty()) facts += fact("whole", "Latest message", status.text);

@@ -95,6 +95,10 @@ void add_host_limit_flags(flag_table& t, host_options<Policies>& o) {
         t, "--max-snapshot-jobs", "N",
         "how many large states this host saves or loads at a time; each takes two threads",
         o.snapshot_jobs_max, 1, 64);
+    add_size_flag(t, "--check-rate",
+                  "the bytes per second at which this host checks its databases for damage, if the "
+                  "program can; 0 turns that off",
+                  o.check_bytes_per_second, 0);
     add_group_limit_flags(t, o.node);
 }
 
