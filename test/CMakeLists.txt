@@ -179,6 +179,8 @@ if(LINUX AND NOT QUORATE_SANITIZE)
         <inspect>)
     quorate_check(large_store 900 LONG "${here}/servers/groups/large_store.py"
         <large_store> <large_store_client> <quoratectl>)
+    quorate_check(database_damage 600 LONG "${here}/servers/groups/database_damage.py"
+        <large_store> <quoratectl>)
     quorate_check(group_small_states 600 "${here}/servers/groups/small_states.py"
         <group_server>)
 

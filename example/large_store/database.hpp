@@ -5,8 +5,10 @@
 
 #include <rocksdb/cache.h>
 #include <rocksdb/db.h>
+#include <rocksdb/env.h>
+#include <rocksdb/filter_policy.h>
+#include <rocksdb/sst_file_manager.h>
 #include <rocksdb/table.h>
-#include <rocksdb/table_properties.h>
 #include <rocksdb/utilities/write_batch_with_index.h>
 #include <rocksdb/write_batch.h>
 #include <cstdint>
@@ -14,25 +16,33 @@
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <stdexcept>
 #include <string>
 #include <utility>
+#include "compactor.hpp"
+#include "damage_record.hpp"
 
 namespace large_store {
 
-/// An exception from a state machine stops its replica.
-inline void check(rocksdb::Status const& status) {
-    if (!status.ok()) throw std::runtime_error{"RocksDB: " + status.ToString()};
-}
-
-/// A host has many databases, so each has small buffers, and all share one cache.
+/// A host has many databases, so each has small buffers, and all share one cache, the threads,
+/// and one account of the disk space that compactions need.
 inline rocksdb::Options database_options() {
     static auto const cache = rocksdb::NewLRUCache(32U << 20U);
+    static std::shared_ptr<rocksdb::SstFileManager> const files{
+        rocksdb::NewSstFileManager(rocksdb::Env::Default())};
     rocksdb::BlockBasedTableOptions tables;
     tables.block_cache = cache;
     tables.cache_index_and_filter_blocks = true;
     tables.block_size = 16U << 10U;
+    tables.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
+    // Whole filters and indexes would push each other out of the small cache.
+    tables.partition_filters = true;
+    tables.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
     rocksdb::Options o;
+    o.sst_file_manager = files;
+    // Three compactions of this size fit into the default --disk-reserve.
+    o.max_compaction_bytes = 64U << 20U;
+    o.env->SetBackgroundThreads(3, rocksdb::Env::LOW);
+    o.env->SetBackgroundThreads(2, rocksdb::Env::HIGH);  // for flushes
     o.table_factory.reset(rocksdb::NewBlockBasedTableFactory(tables));
     o.create_if_missing = true;
     o.write_buffer_size = 1U << 20U;
@@ -74,31 +84,37 @@ public:
         if (!db_) open();
         return state_of(std::to_string(++last_number_) + "/");
     }
-    /// Writes the batch and makes `own` current, atomically.
-    void commit(state own, rocksdb::WriteBatch& batch) {
+    /// Writes the batch and makes `own` current, atomically. `erased` counts the bytes of the rows
+    /// that it deletes.
+    void commit(state own, rocksdb::WriteBatch& batch, std::uint64_t erased = 0) {
         std::lock_guard const lock{guard_};
+        // A compaction of a damaged file would fail again and again, and stall the writes.
+        if (!is_damaged_ && !damage_->text().empty()) {
+            is_damaged_ = true;
+            check(db_->SetOptions({{"disable_auto_compactions", "true"}}));
+        }
         check(batch.Put("current", *own));
         check(db_->Write({}, &batch));
+        compactor_->count(*own, batch.GetDataSize(), is_damaged_ ? 0 : erased);
         current_.swap(own);
     }
+    damage_record& damage() { return *damage_; }
 
     // These need a state.
 
     rocksdb::DB& rocks() { return *db_; }
-    /// An estimate. The sizes of the files will not do, because a snapshot is not compressed.
-    std::uint64_t row_bytes() {
-        std::uint64_t bytes = 0;
-        db_->GetIntProperty("rocksdb.cur-size-all-mem-tables", &bytes);
-        rocksdb::TablePropertiesCollection tables;
-        check(db_->GetPropertiesOfAllTables(&tables));
-        for (auto const& [name, t] : tables) bytes += t->raw_key_size + t->raw_value_size;
-        return bytes;
+    std::uint64_t row_bytes() { return compactor_->row_bytes(); }
+    /// 0 if the row is missing or damaged.
+    std::uint64_t size_of(rocksdb::WriteBatchWithIndex& pending, std::string const& key) {
+        rocksdb::PinnableSlice value;
+        auto const status = damage_->note(pending.GetFromBatchAndDB(db_.get(), {}, key, &value));
+        return status.ok() ? key.size() + value.size() : 0;
     }
     std::optional<std::string> get(rocksdb::WriteBatchWithIndex& pending, std::string const& key) {
         std::string value;
         auto const status = pending.GetFromBatchAndDB(db_.get(), {}, key, &value);
         if (status.IsNotFound()) return std::nullopt;
-        check(status);
+        check(damage_->note(status));
         return value;
     }
 
@@ -106,8 +122,11 @@ private:
     void open() {
         rocksdb::DB* opened = nullptr;
         std::filesystem::create_directories(directory_);
-        check(rocksdb::DB::Open(database_options(), directory_, &opened));
+        auto options = database_options();
+        options.listeners.push_back(damage_);
+        check(rocksdb::DB::Open(options, directory_, &opened));
         db_.reset(opened);
+        compactor_ = std::make_unique<compactor>(*db_);
         // A crash may have left other states. Prefixes begin with a digit.
         rocksdb::WriteBatchWithIndex nothing;
         auto const prefix = get(nothing, "current");
@@ -124,21 +143,30 @@ private:
         };
         return {new std::string{std::move(prefix)}, release};
     }
-    /// Deletes the keys from `first` up to `end`, and frees their disk space.
-    rocksdb::Status erase(rocksdb::Slice const& first, rocksdb::Slice const& end) {
+    /// Deletes the keys from `first` up to `end`. Their disk space is freed in the background.
+    rocksdb::Status erase(std::string const& first, std::string const& end) {
         std::unique_ptr<rocksdb::Iterator> const at{db_->NewIterator({})};
         at->Seek(first);
-        if (!at->Valid() || at->key().compare(end) >= 0) return at->status();
-        auto const status = db_->DeleteRange({}, db_->DefaultColumnFamily(), first, end);
-        return status.ok() ? db_->CompactRange({}, &first, &end) : status;
+        bool const is_empty = at->Valid() ? at->key().compare(end) >= 0 : at->status().ok();
+        // A stop may have come between the deletion and its compaction.
+        rocksdb::Range const range{first, end};
+        std::uint64_t bytes = 0;
+        db_->GetApproximateSizes(&range, 1, &bytes).PermitUncheckedError();
+        if (is_empty && bytes < (2U << 20U)) return {};
+        auto status = db_->DeleteRange({}, db_->DefaultColumnFamily(), first, end);
+        if (status.ok()) compactor_->compact(first, end);
+        return status;
     }
 
     std::string directory_;
+    std::shared_ptr<damage_record> damage_ = std::make_shared<damage_record>();
     std::unique_ptr<rocksdb::DB> db_;
+    std::unique_ptr<compactor> compactor_;
     bool is_closing_ = false;
     std::mutex guard_;  ///< protects the opening, and the members below
     state current_;
     std::uint64_t last_number_ = 0;
+    bool is_damaged_ = false;
 };
 
 }  // namespace large_store

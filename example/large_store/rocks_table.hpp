@@ -31,7 +31,12 @@ public:
     rocks_table fresh() const { return rocks_table{db_}; }
 
     void apply(table::put const& c) { check(batch_.Put(key_of("r" + c.key), c.value)); }
-    void apply(table::erase const& c) { check(batch_.Delete(key_of("r" + c.key))); }
+    void apply(table::erase const& c) {
+        auto const key = key_of("r" + c.key);
+        erased_bytes_ += db_->size_of(batch_, key);
+        check(batch_.Delete(key));
+    }
+    static bool frees_space(table::erase const&) { return true; }
     std::optional<std::string> answer(table::get const& q) const { return get("r" + q.key); }
 
     void put_session_record(std::uint32_t key, quorate::bytes_view value) {
@@ -43,7 +48,7 @@ public:
 
     void commit(quorate::machine_position const& p) {
         put_bytes("p", quorate::encode_value(p));
-        db_->commit(state_, *batch_.GetWriteBatch());
+        db_->commit(state_, *batch_.GetWriteBatch(), std::exchange(erased_bytes_, 0));
         batch_ = new_batch();
     }
     quorate::machine_position position() const {
@@ -60,6 +65,11 @@ public:
         return db_->row_bytes();
     }
 
+    std::string storage_damage() const { return db_->damage().text(); }
+    std::uint64_t check_storage() const {
+        return db_->current() ? db_->damage().verify_next_file(db_->rocks()) : 0;
+    }
+
     /// The rows at one instant, which are saved while further commands are applied.
     struct frozen {
         std::shared_ptr<database> db;
@@ -71,7 +81,7 @@ public:
             rocksdb::ReadOptions options;
             options.snapshot = instant->snapshot();
             options.fill_cache = false;
-            save_rows(db->rocks().NewIterator(options), state, out);
+            save_rows(*db, db->rocks().NewIterator(options), state, out);
         }
     };
     frozen freeze() const {
@@ -80,21 +90,25 @@ public:
     }
     void save(quorate::writer& out) const {
         if (!state_) return out.u8(0);
-        save_rows(batch_.NewIteratorWithBase(db_->rocks().NewIterator({})), *state_, out);
+        save_rows(*db_, batch_.NewIteratorWithBase(db_->rocks().NewIterator({})), *state_, out);
     }
     /// The rows may not fit in memory, so each is written at once. They count only after `commit`.
     void load(quorate::reader& in) {
+        rocksdb::WriteOptions options;
+        options.disableWAL = true;  // the flush makes the rows durable before their commit
         while (in.u8() != 0) {
             auto const key = key_of("r" + std::string{in.text()});
-            check(db_->rocks().Put({}, key, in.text()));
+            check(db_->rocks().Put(options, key, in.text()));
         }
+        if (state_) check(db_->rocks().Flush({}));
     }
 
 private:
     explicit rocks_table(std::shared_ptr<database> db) : db_{std::move(db)} {}
 
     /// Takes the ownership of `rows`.
-    static void save_rows(rocksdb::Iterator* rows, std::string const& state, quorate::writer& out) {
+    static void save_rows(database& db, rocksdb::Iterator* rows, std::string const& state,
+                          quorate::writer& out) {
         std::unique_ptr<rocksdb::Iterator> const at{rows};
         auto const prefix = state + "r";
         for (at->Seek(prefix); at->Valid() && at->key().starts_with(prefix); at->Next()) {
@@ -102,7 +116,7 @@ private:
             out.text(at->key().ToStringView().substr(prefix.size()));
             out.text(at->value().ToStringView());
         }
-        check(at->status());
+        check(db.damage().note(at->status()));
         out.u8(0);
     }
     static rocksdb::WriteBatchWithIndex new_batch() {
@@ -129,7 +143,8 @@ private:
     std::shared_ptr<database> db_;
     database::state state_;  ///< null until the first write
     mutable rocksdb::WriteBatchWithIndex batch_ =
-        new_batch();  ///< the writes since the last commit
+        new_batch();                  ///< the writes since the last commit
+    std::uint64_t erased_bytes_ = 0;  ///< by those writes
 };
 
 }  // namespace large_store

@@ -1,12 +1,18 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <chrono>
+#include <cstdint>
 #include <filesystem>
+#include <fstream>
 #include <large_store/rocks_table.hpp>
 #include <memory>
 #include <quorate/testing/durable_machine_suite.hpp>
+#include <random>
+#include <stdexcept>
 #include <string>
 #include <support/temporary_directory.hpp>
+#include <thread>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(rocksdb_large_store)
@@ -16,6 +22,19 @@ using large_store::table;
 
 namespace {
 
+void write(rocks_table& m, auto const& command) {
+    m.apply(command);
+    m.commit({{1, 1}, {{1}, {1}}});
+}
+
+bool eventually(auto holds) {
+    for (int polls = 0; polls < 3000; ++polls) {
+        if (holds()) return true;
+        std::this_thread::sleep_for(std::chrono::milliseconds{10});
+    }
+    return false;
+}
+
 struct place {
     rocks_table open() const { return rocks_table{live}; }
     rocks_table image() {
@@ -23,6 +42,35 @@ struct place {
         std::filesystem::copy(live, copy);
         return rocks_table{copy};
     }
+    /// Leaves `count` rows of 64 KiB in table files.
+    void fill(int count) const {
+        std::mt19937 random{1};  // NOLINT(cert-msc32-c,cert-msc51-cpp): any noise will do
+        std::string value(64U << 10U, ' ');
+        for (char& c : value) c = static_cast<char>(random());
+        {
+            auto m = open();
+            for (int n = 0; n < count; ++n) write(m, table::put{std::to_string(n), value});
+        }
+        open();
+    }
+    void damage_a_row() const {
+        for (auto const& file : std::filesystem::directory_iterator{live})
+            if (file.path().extension() == ".sst")
+                std::fstream{file.path()}.seekp(100'000) << "damage";
+    }
+    std::uint64_t bytes(std::string const& extension) const {
+        std::uint64_t sum = 0;
+        for (auto const& file : std::filesystem::directory_iterator{live}) {
+            std::error_code is_deleted;
+            auto const size = file.file_size(is_deleted);
+            if (!is_deleted && file.path().extension() == extension) sum += size;
+        }
+        return sum;
+    }
+    bool shrinks_to(std::uint64_t mebibytes) const {
+        return eventually([&] { return bytes(".sst") <= mebibytes << 20U; });
+    }
+
     wal_test::temporary_directory root;
     std::string live = root.path() + "/live";
     int images = 0;
@@ -67,6 +115,78 @@ BOOST_AUTO_TEST_CASE(the_size_is_that_of_a_snapshot_even_if_the_files_are_compre
         m.commit({{1, 1}, {{1}, {n}}});
     }
     BOOST_TEST(m.sync_commits() >= 8U << 20U);
+}
+
+BOOST_AUTO_TEST_CASE(a_read_a_save_and_a_check_each_report_damage) {
+    place const p;
+    p.fill(8);
+    {
+        auto const m = p.open();
+        for (int pass = 0; pass < 2; ++pass) {
+            BOOST_TEST(m.check_storage() == p.bytes(".sst"));
+            BOOST_TEST(m.check_storage() == 0U);
+        }
+        BOOST_TEST(m.storage_damage() == "");
+    }
+    p.damage_a_row();
+    for (int way = 0; way < 3; ++way) {
+        auto const m = p.open();
+        BOOST_TEST(m.storage_damage() == "");
+        quorate::writer out;
+        if (way == 0) BOOST_CHECK_THROW(m.answer({"1"}), std::runtime_error);
+        if (way == 1) BOOST_CHECK_THROW(m.freeze().save(out), std::runtime_error);
+        if (way == 2) m.check_storage();
+        BOOST_TEST(m.storage_damage().starts_with("Corruption"));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(writes_go_on_after_a_compaction_has_met_damage) {
+    place const p;
+    p.fill(8);
+    p.damage_a_row();
+    auto m = p.open();
+    for (int n = 0; n < 50; ++n) write(m, table::put{"2", std::string(1U << 20U, 'x')});
+    BOOST_TEST(m.storage_damage() != "");
+    write(m, table::erase{"1"});
+    BOOST_TEST((m.sync_commits() != 0 && !m.answer({"1"}) && m.answer({"7"})));
+}
+
+BOOST_AUTO_TEST_CASE(deletions_free_their_space) {
+    place const p;
+    p.fill(128);
+    auto m = p.open();
+    BOOST_TEST((m.sync_commits() >> 20U) == 8U);
+    for (int n = 17; n < 128; ++n) m.apply(table::erase{std::to_string(n)});
+    write(m, table::erase{"missing"});
+    BOOST_TEST((m.sync_commits() >> 20U) == 1U);
+    BOOST_TEST(p.shrinks_to(2));
+}
+
+BOOST_AUTO_TEST_CASE(deletions_before_a_restart_free_their_space) {
+    place const p;
+    p.fill(40);
+    for (int const first : {0, 15}) {
+        auto m = p.open();
+        for (int n = first; n < first + 15; ++n) write(m, table::erase{std::to_string(n)});
+    }
+    auto const m = p.open();
+    m.sync_commits();
+    BOOST_TEST(p.shrinks_to(1));
+}
+
+BOOST_AUTO_TEST_CASE(a_load_frees_the_old_state) {
+    place const p;
+    p.fill(56);
+    auto m = p.open();
+    quorate::writer out;
+    m.save(out);
+    auto loaded = m.fresh();
+    quorate::reader in{out.view()};
+    loaded.load(in);
+    write(loaded, table::erase{"0"});
+    m = std::move(loaded);
+    BOOST_TEST(p.shrinks_to(4));
+    BOOST_TEST(m.answer({"55"}).has_value());
 }
 
 BOOST_AUTO_TEST_CASE(the_hash_never_changes) {
