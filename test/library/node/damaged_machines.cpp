@@ -168,7 +168,8 @@ BOOST_AUTO_TEST_CASE(a_machine_is_neither_replaced_nor_stopped_during_its_check)
             return holds();
         });
     };
-    BOOST_REQUIRE(c.elect() != 3U);
+    c.launch_all();
+    BOOST_REQUIRE(eventually([&] { return c.all_know_leader(); }) && c.leader() != 3U);
     auto& during_check = c.stored[3].during_next_check;
     auto const is_current = [&] { return c[3].status().applied == c[1].status().applied; };
     during_check = [&] {
