@@ -178,8 +178,8 @@ BOOST_AUTO_TEST_CASE(a_full_member_gets_only_a_snapshot_that_fits_and_is_smaller
 BOOST_AUTO_TEST_CASE(a_snapshot_that_does_not_fit_is_refused_before_it_is_sent) {
     piles c;
     auto const small = c.follower();
-    c.disk(small).space = {3000, 4000};
-    c.write_past(small, 4000);
+    c.disk(small).space = {20'000, 24'000};
+    c.write_past(small, 24'000);
     c.pass(1300ms);
     c.reconnect(small);
     c.pass(30s);
@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(a_snapshot_that_does_not_fit_is_refused_before_it_is_sent) 
     c.pass(3s);
     BOOST_TEST(c.chunks_sent != 0);
     BOOST_TEST(c.until([&] { return !c[small].status().snapshots.failure; }));
-    BOOST_TEST(c.read(small) == 4000U);
+    BOOST_TEST(c.read(small) == 24'000U);
 }
 
 BOOST_AUTO_TEST_CASE(a_save_is_judged_by_its_true_size) {
