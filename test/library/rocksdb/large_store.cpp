@@ -164,10 +164,10 @@ BOOST_AUTO_TEST_CASE(deletions_free_their_space) {
 
 BOOST_AUTO_TEST_CASE(deletions_before_a_restart_free_their_space) {
     place const p;
-    p.fill(40);
-    for (int const first : {0, 15}) {
+    p.fill(20);  // with four files, RocksDB would compact by itself
+    {
         auto m = p.open();
-        for (int n = first; n < first + 15; ++n) write(m, table::erase{std::to_string(n)});
+        for (int n = 0; n < 15; ++n) write(m, table::erase{std::to_string(n)});
     }
     auto const m = p.open();
     m.sync_commits();
