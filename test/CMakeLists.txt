@@ -173,6 +173,8 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_program(group_client servers/groups/client.cpp LINK quorate::client)
     quorate_check(group_catalog 900 "${here}/servers/groups/catalog.py"
         <shard_server> <quoratectl> <group_client>)
+    quorate_check(group_forecast 300 "${here}/servers/groups/forecast.py" <shard_server>
+        <quoratectl>)
     quorate_check(group_restores 900 "${here}/servers/groups/restores.py" <shard_server>
         <quoratectl>)
     quorate_check(serve_groups 600 "${here}/servers/groups/served.py" <shard_server> <quoratectl>

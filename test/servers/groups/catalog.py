@@ -6,14 +6,19 @@
 The hosts found a catalog and run every command; lose it, rebuild it and recover a group; and adopt
 one. No acknowledged write is lost, and no command is retried."""
 import argparse
+import collections
 import contextlib
 import json
 import os
+import pathlib
+import re
+import resource
+import shutil
 import subprocess
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
-from cluster import Client, expect, spawn, until
+from cluster import Client, expect, skip, spawn, until
 from operation import Trial, Writes, check, in_parallel, new_trial, put, timed
 
 FAST = ("--election-timeout", "500", "--stable-after", "600")
@@ -359,8 +364,53 @@ def duplicate(f: Fleet, _: argparse.Namespace) -> None:
           lambda: second.status()["groups"] == GROUPS and send(second.at, "/ready")[0] == 200)
 
 
+def damaged(f: Fleet, _: argparse.Namespace) -> None:
+    """Host 3 loses its snapshots. Only group 4 has no other copy (rule: drop-spares-members)."""
+    flags = ["--max-small-state=1K", "--group-snapshot-log=4K"]
+    f.start(1, 2, 3, more=flags)
+    f.await_ready()
+    for line in "autopilot wait", "autopilot pause", "create 1-3", "create 4 on 3":
+        f.ctl(line)
+    host = f.servers[3]
+    snapshots: set[pathlib.Path] = set()
+
+    def has_compacted_logs() -> bool:
+        in_parallel([host], [(group, "x" * 5000) for group in (1, 2, 3, 4)], put)
+        snapshots.update(path.with_suffix("") for path in host.dir.glob("snapshots/*/*"))
+        counts = collections.Counter(path.parent for path in snapshots)
+        return len(counts) >= 4 and counts.most_common(4)[-1][1] >= 5
+    until("five snapshots of each group", has_compacted_logs, pause=0.01)
+    f.kill(3)
+    shutil.rmtree(host.dir / "snapshots")
+    f.start(3, more=flags)
+    until("the replicas to stop", lambda: host.status()["stopped"] == 4)
+    until("the request of a released tool",
+          lambda: send(host.at, "/v1/groups/1/drop", {})[0] == 200)
+    until("the tool", lambda: f.trial.cluster.try_ctl("drop", 2, at=[1]).returncode == 0)
+    expect("last copy" in str(send(host.at, "/v1/groups/4/drop", {})), "group 4 was dropped")
+    f.kill(2)
+    until("group 3 to lose its leader",
+          lambda: not f.servers[1].get("/v1/groups/3/status")["leader"])
+    expect("last copy" in str(send(host.at, "/v1/groups/3/drop", {})), "group 3 was dropped")
+
+
+def descriptors(f: Fleet, _: argparse.Namespace) -> None:
+    """With the usual soft limit, clients leave four descriptors for each of 255 other hosts."""
+    limits = resource.getrlimit(resource.RLIMIT_NOFILE)
+    if limits[1] < 4096:
+        skip("the hard limit of open files is below 4096")
+        return
+    resource.setrlimit(resource.RLIMIT_NOFILE, (1024, limits[1]))
+    f.start(1)
+    resource.setrlimit(resource.RLIMIT_NOFILE, limits)
+    files = resource.prlimit(f.servers[1].process.pid, resource.RLIMIT_NOFILE)[0]
+    clients = int(re.findall(r"connections_limit (\d+)", str(f.http("/metrics", None, 200)))[0])
+    expect(512 <= clients < files - 4 * 255 - len(f.servers[1].descriptors()), (clients, files))
+
+
 def main() -> None:
-    parts = {part.__name__: part for part in (operate, rebuild, adopt, protect, witness, duplicate)}
+    parts = {part.__name__: part for part in (operate, rebuild, adopt, protect, witness, duplicate,
+                                              damaged, descriptors)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")
