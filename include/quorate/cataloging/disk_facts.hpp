@@ -20,6 +20,7 @@ struct disk_facts {
     std::uint64_t low_mark = 0;  ///< the disk is `low` if less is available
     /// `low_mark` includes the largest snapshots. This is the smallest of them.
     std::uint64_t covered_snapshot = 0;
+    bool keeps_two_copies = false;  ///< each replica has a database and a snapshot
     friend bool operator==(disk_facts const&, disk_facts const&) = default;
 
     bool is_known() const { return capacity != 0; }
@@ -28,13 +29,15 @@ struct disk_facts {
     std::uint64_t missing(std::uint64_t bytes = 0) const {
         return is_known() ? std::max(low_mark + bytes, available) - available : 0;
     }
-    /// By how much a new replica of this size raises `low_mark`.
-    std::uint64_t mark_growth(std::uint64_t bytes) const {
-        return bytes - std::min(bytes, covered_snapshot);
+    /// The room that a replica of this size takes for good. A large one also raises `low_mark`.
+    std::uint64_t footprint_of(std::uint64_t bytes) const {
+        return (keeps_two_copies ? 2 * bytes : bytes) + (bytes - std::min(bytes, covered_snapshot));
     }
     /// The room that a replica needs while it arrives, as a snapshot and as the state loaded from
     /// that snapshot (rule: moves-fit-their-disks).
-    std::uint64_t cost_of(std::uint64_t bytes) const { return 2 * bytes + mark_growth(bytes); }
+    std::uint64_t cost_of(std::uint64_t bytes) const {
+        return std::max(2 * bytes, footprint_of(bytes));
+    }
 };
 
 /// Rounds up, so that freeing this much is enough.

@@ -43,6 +43,7 @@ public:
     struct result {
         std::uint64_t missing_bytes = 0;
         std::uint64_t stranded = 0;
+        bool needs_unknown_disk = false;
     };
     /// How one group is counted.
     struct ticket {
@@ -69,8 +70,19 @@ public:
         if (--sizes[old.bytes] == 0) sizes.erase(old.bytes);
         if (sizes.empty()) layouts_.erase(*old.at);
     }
-    /// Call it when a host has changed.
+    /// Call it when a host's room has changed.
     void invalidate() { is_stale_ = true; }
+    /// Call it when a host's condition has changed. With other receivers, all results are void.
+    void on_hosts() {
+        invalidate();
+        std::vector<node_id> now;
+        for (auto const& [id, h] : all_.hosts)
+            if (is_available(h)) now.push_back(id);
+        if (std::exchange(available_, now) == now) return;
+        results_.clear();
+        cursor_ = {};
+        due_at_ = {};
+    }
     /// Judges the next hosts. It pauses in proportion to its work, and for `pause` after a round.
     void advance(duration now, duration pause) {
         if (now < due_at_ || (!cursor_ && !std::exchange(is_stale_, false))) return;
@@ -84,10 +96,10 @@ public:
         due_at_ = now + std::max(cursor_ ? duration{} : pause,
                                  pause_per_work * static_cast<duration::rep>(work));
     }
-    /// Null until the host has been judged.
+    /// Null until the host has been judged, or if that depends on a disk of unknown size.
     result const* find(node_id id) const {
         auto const at = results_.find(id);
-        return at == results_.end() ? nullptr : &at->second;
+        return at == results_.end() || at->second.needs_unknown_disk ? nullptr : &at->second;
     }
 
 private:
@@ -101,6 +113,7 @@ private:
         node_id id;
         std::string_view zone;
         disk_facts disk;
+        std::uint64_t replicas;
         std::uint64_t slots;
         std::size_t taken = 0;
     };
@@ -110,6 +123,9 @@ private:
         std::size_t choices;  ///< the position of their list of receivers
     };
 
+    static bool is_available(host_view const& h) {
+        return h.is_active() && h.responds() && !h.is_lost();
+    }
     static std::tuple<node_id, bool, bool> key_of(seat const& s) {
         return {s.who.id, s.votes, s.witness};
     }
@@ -128,9 +144,11 @@ private:
         bool const witness = all_.host(leaving).witness();
         std::vector<receiver> hosts;
         for (auto const& [id, h] : all_.hosts)
-            if (h.is_active() && h.responds() && !h.is_lost() && h.witness() == witness &&
-                !h.refuses_any_size() && h.replicas < h.groups_max)
-                hosts.push_back({id, h.zone(), h.disk, h.groups_max - h.replicas});
+            if (is_available(h) && h.witness() == witness && !h.refuses_any_size() &&
+                h.replicas < h.groups_max)
+                hosts.push_back({id, h.zone(), h.disk, h.replicas, h.groups_max - h.replicas});
+        // The layouts count the moves in flight as done. About half of their cost stays.
+        for (auto& h : hosts) h.disk.low_mark += all_.host(h.id).incoming / 2;
         std::vector<std::vector<receiver*>> choices;
         std::multimap<std::uint64_t, batch, std::greater<>> batches;
         for (auto const& [members, sizes] : layouts_) {
@@ -167,11 +185,11 @@ private:
         work += hosts.size() + work_per_zone * safe_zones.size();
         return choices;
     }
-    /// Gives a replica to the host with the most room, and enlarges that disk if necessary.
+    /// Gives a replica to the least loaded host with room, or else enlarges a disk.
     static void place(std::uint64_t bytes, std::vector<receiver*> const& choices, result& out) {
         auto const best = std::ranges::min_element(choices, {}, [&](receiver const* r) {
             return std::tuple{r->taken == r->slots, r->disk.missing(r->disk.cost_of(bytes)),
-                              ~r->disk.room()};
+                              r->replicas + r->taken};
         });
         if (best == choices.end() || (*best)->taken == (*best)->slots) {
             ++out.stranded;
@@ -181,13 +199,15 @@ private:
         auto const missing = disk.missing(disk.cost_of(bytes));
         out.missing_bytes += missing;
         disk.available += missing;
-        disk.low_mark += bytes + disk.mark_growth(bytes);
+        disk.low_mark += disk.footprint_of(bytes);
+        if (bytes != 0 && !disk.is_known()) out.needs_unknown_disk = true;
         if (++(*best)->taken == hosting::snapshots_with_room) disk.covered_snapshot = bytes;
     }
 
     situation const& all_;
     layout_table layouts_;
     std::map<node_id, result> results_;
+    std::vector<node_id> available_;
     node_id cursor_;  ///< the last host that this round has judged; none between rounds
     duration due_at_{};
     bool is_stale_ = true;

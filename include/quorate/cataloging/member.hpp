@@ -268,24 +268,25 @@ private:
         auto const& space = host_.log->space();
         auto const available = space.status().available_bytes;
         auto const live_bytes = host_.log->figures().live_bytes;
-        return {.store = host_.log->store(),
-                .address = own,
-                .client_address = announcements::complete(announced.client, own),
-                .admin_address = announcements::complete(announced.admin, own),
-                .zone = options_.zone,
-                .level = host_.log->types().first_level(*host_.maker.traits),
-                .groups_max = o.groups_max,
-                .is_low = space.status().level != disk_level::ample ||
-                          o.live_bytes_max - o.live_bytes_max / 4 <= live_bytes,
-                .is_full = disk_level::full <= replicas_.limits().level(),
-                .catalog = (next_ ? *next_ : bound_).catalog,
-                .has_leader = static_cast<bool>(leader()),
-                .is_extended = true,
-                .is_returning = is_returning_ && !bound_.is_joining,
-                .disk = disk_facts{space.capacity(), available,
-                                   available - static_cast<std::uint64_t>(space.headroom()),
-                                   host_.log->covered_snapshot()},
-                .lacks_memory = o.live_bytes_max - o.live_bytes_max / 8 <= live_bytes};
+        return {
+            .store = host_.log->store(),
+            .address = own,
+            .client_address = announcements::complete(announced.client, own),
+            .admin_address = announcements::complete(announced.admin, own),
+            .zone = options_.zone,
+            .level = host_.log->types().first_level(*host_.maker.traits),
+            .groups_max = o.groups_max,
+            .is_low = space.status().level != disk_level::ample ||
+                      o.live_bytes_max - o.live_bytes_max / 4 <= live_bytes,
+            .is_full = disk_level::full <= replicas_.limits().level(),
+            .catalog = (next_ ? *next_ : bound_).catalog,
+            .has_leader = static_cast<bool>(leader()),
+            .is_extended = true,
+            .is_returning = is_returning_ && !bound_.is_joining,
+            .disk = disk_facts{space.capacity(), available,
+                               available - static_cast<std::uint64_t>(space.headroom()),
+                               host_.log->covered_snapshot(), host_.maker.traits->keeps_two_copies},
+            .lacks_memory = o.live_bytes_max - o.live_bytes_max / 8 <= live_bytes};
     }
 
     hosting::replica_set<Policies>& replicas_;

@@ -87,13 +87,15 @@ public:
         return running_ != 0 || std::ranges::any_of(queues_, [](auto& q) { return !q.empty(); });
     }
     /// Whether a step may follow without any news.
-    bool has_plans() const {
-        return !timers_.empty() || wants_pass_ || (cursor_ && !is_room_pass_) ||
-               room_.has_waiting();
-    }
-    /// Whether all steps that are possible have been taken. Later ones need news from the hosts.
+    bool has_plans() const { return !timers_.empty() || awaits_pass(); }
+    /// Whether all steps that are possible have been taken, apart from those that keep failing.
     bool is_exhausted() const {
-        return is_complete() && !is_working() && !has_plans() && !room_.awaits_reports();
+        auto const keeps_failing = [&](auto const& timer) {
+            auto const at = entries_.find(timer.second);
+            return at != entries_.end() && failures_for_operator <= at->second.failures;
+        };
+        return is_complete() && !is_working() && !awaits_pass() && !room_.awaits_reports() &&
+               std::ranges::all_of(timers_, keeps_failing);
     }
 
     /// Takes a host's last measurement. Each write changes it, so a pass follows only if a group or
@@ -107,12 +109,13 @@ public:
         least = std::min(least, disk.room());
         bool const has_grown = least + disk.capacity / 64 < disk.room();
         if (has_grown) least = disk.room();
-        if (has_grown || old.missing() != 0 || is_space_short()) wants_room_pass_ = true;
+        if (has_grown || (old.missing() != 0 && disk.missing() == 0) || is_space_short())
+            wants_room_pass_ = true;
     }
     void examine_all() {
         passes_due_ = cursor_ ? 2 : 1;
         has_new_room_ = true;
-        forecast_.invalidate();
+        forecast_.on_hosts();
     }
     /// For a change that only improvements depend on. Nothing waits for that pass.
     void examine_all_later() {
@@ -127,7 +130,10 @@ public:
     /// Examines the groups that have changed or are due, and continues the pass over all groups.
     void advance(duration now) {
         now_ = now;
-        if (room_.release_measured(seen_) && is_space_short()) examine_all_later();
+        if (room_.release_measured(seen_)) {
+            forecast_.invalidate();
+            if (is_space_short()) examine_all_later();
+        }
         auto& changed = seen_.changed();
         for (; !timers_.empty() && timers_.begin()->first <= now; timers_.erase(timers_.begin()))
             changed.insert(timers_.begin()->second);
@@ -195,6 +201,9 @@ private:
     static constexpr std::size_t groups_per_call = 1024;
     static constexpr std::size_t local_steps_max = 512;
     static constexpr std::uint32_t failures_tolerated = 1;
+    static constexpr std::uint32_t failures_for_operator = 6;
+    /// Between passes for changed room, for each pair of a group and a host.
+    static constexpr duration room_pause = std::chrono::microseconds{10};
     static constexpr duration burst = std::chrono::seconds{1};
 
     struct entry {
@@ -232,9 +241,13 @@ private:
         return {2 * failures_survived(g) + (is_whole ? 1 : 0),
                 std::max(best, g.bytes) - std::min(best, g.bytes)};
     }
+    bool awaits_pass() const {
+        return wants_pass_ || (cursor_ && !is_room_pass_) || room_.has_waiting();
+    }
     bool is_space_short() const {
-        return room_.has_blocked() ||
-               std::ranges::any_of(all_.hosts, [](auto const& h) { return h.second.may_shed(); });
+        return room_.has_blocked() || std::ranges::any_of(all_.hosts, [](auto const& h) {
+                   return h.second.replicas != 0 && h.second.may_shed();
+               });
     }
     step_queue& queue(step_kind kind) { return queues_.at(static_cast<std::size_t>(kind)); }
     std::string name_of(group_id g) const {
@@ -257,7 +270,11 @@ private:
 
     bool begin_pass() {
         is_room_pass_ = passes_due_ == 0 && !std::exchange(wants_pass_, false);
-        return std::exchange(wants_room_pass_, false) || !is_room_pass_;
+        if (is_room_pass_ && (!wants_room_pass_ || now_ < room_pass_at_)) return false;
+        wants_room_pass_ = false;
+        room_pass_at_ =
+            now_ + room_pause * static_cast<duration::rep>(entries_.size() * all_.hosts.size());
+        return true;
     }
     void continue_pass() {
         pass_at_ = now_ + times_.heartbeat / 2;
@@ -416,6 +433,7 @@ private:
     // A pass for changed room is not a plan. Otherwise busy hosts would never be settled.
     bool wants_room_pass_ = false;
     bool is_room_pass_ = false;
+    duration room_pass_at_{};
     bool knows_loads_ = false;
 
     std::array<step_queue, static_cast<std::size_t>(step_kind::none)> queues_;

@@ -257,13 +257,18 @@ private:
             if (!g_.is_damaged(s)) continue;
             if (auto next = replace_safely(s); next.is_possible()) return next;
             if (!g_.all.is_calm || !g_.is_quiet) continue;  // a host may soon be able to take it
-            bool const fits_again = g_.missing_on(s.who.id) <= g_.bytes;
-            if (auto next = rebuild(s); next && fits_again) return next;
+            if (auto next = rebuild(s); next && fits_again(s)) return next;
             blocked = {step_kind::obstacle, s.who.id,
                        "has a damaged replica, which is kept because the group needs it, and no "
                        "other host can take one; add a host, or see doc/repair.md"};
         }
         return blocked;
+    }
+    /// Whether `readmit` would follow the deletion of this replica, whose size is rounded up.
+    bool fits_again(seat const& s) const {
+        auto const& h = host_of(s);
+        return !h.refuses_any_size() &&
+               g_.missing_on(s.who.id, h.incoming) <= h.disk.footprint_of(g_.bytes / 5 * 4);
     }
     /// Only a majority is spread again later, so another system must survive the same zones.
     step replace_safely(seat const& s) const {

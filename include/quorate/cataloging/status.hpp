@@ -82,7 +82,7 @@ struct catalog_space {
     std::uint64_t room_bytes = 0;     ///< the free bytes above `disk_level::low`
     std::uint64_t replica_bytes = 0;  ///< roughly what a drain would copy; 0 for a witness
     /// Whether the next two are known. They estimate a drain of this host alone, which fits if both
-    /// are 0. A host that reports no sizes is taken to have room unless it is low on space.
+    /// are 0. They are unknown if the drain would need a host that reports no sizes.
     bool has_forecast = false;
     /// The disk space that the other hosts lack for its replicas, apart from the stranded ones.
     std::uint64_t missing_bytes = 0;

@@ -154,7 +154,7 @@ inline void add_bytes(group_view const& g, std::vector<seat> const& planned, gro
     for (auto const& r : g.replicas)
         if (g.leader && r.cluster == g.uuid && g.all.host(r.host).disk.is_known() &&
             !out.at(r.host).is_planned)
-            out.at(r.host).outgoing = g.bytes_on(r.host);
+            out.at(r.host).outgoing = g.all.host(r.host).disk.footprint_of(g.bytes_on(r.host));
 }
 
 /// `planned` are the members after the change in flight; empty if there is none.

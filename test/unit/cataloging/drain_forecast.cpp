@@ -11,8 +11,10 @@ using namespace catalog_test;
 
 // Host 5 has room, but is in the wrong zone, and hosts 1 and 2 are members.
 BOOST_AUTO_TEST_CASE(a_drain_needs_exactly_the_missing_bytes) {
-    for (std::int64_t const withheld : {0, 1}) {
+    for (int const variant : {0, 1, 2, 3}) {
+        std::int64_t const withheld = variant % 2;
         sized_hosts f{"abcca"};
+        f.keeps_snapshots = 2 <= variant;
         f.add_groups(8, 7, {1, 2, 3});
         f.add_groups(2, 100, {1, 2, 3});
         f.leave_room(4, 15);
@@ -54,6 +56,24 @@ BOOST_AUTO_TEST_CASE(a_custom_system_is_judged_by_its_own_rules) {
         BOOST_TEST(forecast.find({1})->stranded == 0U);
         BOOST_TEST(forecast.find({2})->stranded == (is_custom ? 1U : 0U));
     }
+}
+
+BOOST_AUTO_TEST_CASE(it_promises_neither_unknown_nor_reserved_room) {
+    scene s{"----"};
+    s.on(1).bytes = 50;
+    drain_forecast forecast{s.all};
+    drain_forecast::ticket ticket;
+    forecast.update(ticket, s.view(), {});
+    forecast.advance(0s, 1h);
+    BOOST_TEST(!forecast.find({1}));
+    s.host(4).health = host_health::dead;
+    s.host(5) = s.host(3);
+    s.host(5).disk = {1000, 200, 100};
+    s.host(5).incoming = 20;
+    forecast.on_hosts();
+    forecast.advance(1s, 1h);
+    BOOST_REQUIRE(forecast.find({1}));
+    BOOST_TEST(forecast.find({1})->missing_bytes == 10U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -30,11 +30,11 @@ BOOST_AUTO_TEST_CASE(a_repair_that_does_not_fit_waits_for_the_bytes_that_it_name
 BOOST_AUTO_TEST_CASE(the_weakest_groups_get_the_room) {
     sized_hosts f{"----"};
     f.add_groups(30, 1, {1, 2, 3});
-    f.add_groups(2, 10, {1, 2});
+    f.add_groups(6, 10, {1, 2});
     f.host(3).record.state = host_state::draining;
-    f.leave_room(4, 50);
+    f.leave_room(4, 110);
     f.settle();
-    BOOST_TEST((f.groups.at(31).seats.size() == 3 && f.groups.at(32).seats.size() == 3));
+    for (auto const& each : f.groups) BOOST_TEST(each.second.seats.size() == 3U);
 }
 
 BOOST_AUTO_TEST_CASE(a_repair_waits_for_a_busy_host_in_its_zone) {
@@ -105,6 +105,7 @@ void place_random_sizes(std::uint64_t seed) {
     std::string zones(4 + below(4), '-');
     for (auto& z : zones) z = has_zones ? static_cast<char>('a' + below(3)) : z;
     sized_hosts f{zones};
+    f.keeps_snapshots = below(2) == 0;
     for (int i = 0; i < 16; ++i) {
         ids members;
         for (auto const count = below(8) == 0 ? 2U : 3U; members.size() < count;)
@@ -128,7 +129,8 @@ void place_random_sizes(std::uint64_t seed) {
             if (s.who.id.value == 1 || f.room(s.who.id.value) < 0 || g.seats.size() < 3)
                 needs_host = needs_host || !has_zones;
         for (std::uint64_t id = 2; needs_host && id <= zones.size(); ++id)
-            BOOST_TEST((sized_hosts::has(g.seats, id) || f.room(id) < 3 * g.size),
+            BOOST_TEST((sized_hosts::has(g.seats, id) ||
+                        f.room(id) < (f.keeps_snapshots ? 3 : 2) * g.size),
                        "group " << number << " would fit on host " << id);
     }
     BOOST_TEST(((f.status().phase == catalog_phase::settled) != *f.status().needs_operator));

@@ -62,6 +62,17 @@ BOOST_FIXTURE_TEST_CASE(each_failure_doubles_the_pause, repairs) {
     }
 }
 
+BOOST_FIXTURE_TEST_CASE(steps_that_keep_failing_need_an_operator, repairs) {
+    for (int failures = 1; failures <= 6; ++failures) {
+        duration const now = failures * 1min;
+        moves_at(now);
+        fail_all();
+        for (auto const later : {0s, 1s, 2s}) work.advance(now + later);
+        auto const s = cataloging::summary{all, seen, work, now}.status({1}, {});
+        BOOST_TEST(*s.needs_operator == (failures == 6));
+    }
+}
+
 BOOST_FIXTURE_TEST_CASE(a_repair_tries_every_host_before_it_repeats_one, repairs) {
     for (std::uint64_t const id : {5U, 6U}) host(id) = host(4);
     host(4).replicas = 100;

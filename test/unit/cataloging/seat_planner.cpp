@@ -297,12 +297,20 @@ BOOST_AUTO_TEST_CASE(a_wiped_host_gets_back_only_what_fits) {
     scene s{"----"};
     s.wipe(3);
     s.on(1).bytes = 50;
-    s.host(3).disk = {1000, 249, 100};
+    s.host(3).disk = {1000, 199, 100};
     BOOST_TEST(s.planned() == (ids{1, 2, 4}));
-    s.host(4).disk = {1000, 200, 100};
+    s.host(4).disk = {1000, 150, 100};
     BOOST_TEST((s.next().subject.value == 3 && s.next().missing_bytes == 1));
     ++s.host(3).disk.available;
     BOOST_TEST(s.orders(order_kind::prepare, 3));
+}
+
+BOOST_AUTO_TEST_CASE(a_damaged_voter_is_deleted_only_if_its_host_would_take_it_again) {
+    scene s{"---"};
+    s.on(3).is_damaged = true;
+    BOOST_TEST(s.orders(order_kind::erase, 3));
+    s.host(3).is_low = true;
+    BOOST_TEST((s.next().kind == step_kind::obstacle));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -99,20 +99,26 @@ struct sized_hosts : scene {
     std::map<std::uint64_t, std::int64_t> capacity;
     std::map<std::uint64_t, model_group> groups;
     int moves = 0;
+    bool keeps_snapshots = false;
 
 private:
     std::pair<std::int64_t, disk_facts> measure(std::uint64_t id) {
         std::vector<std::int64_t> sizes(4);
         auto unused = capacity[id];
+        std::int64_t temporary = 0;  // these snapshots use the room that is kept for the largest
         for (auto const& [number, g] : groups) {
             bool const is_member = has(g.seats, id);
             if (host(id).witness() || !(is_member || is_loading(g, id))) continue;
-            unused -= is_member ? g.size : 2 * g.size;
+            unused -= is_member && !keeps_snapshots ? g.size : 2 * g.size;
+            if (!is_member && !keeps_snapshots) temporary += g.size;
             sizes.push_back(g.size);
         }
         std::ranges::sort(sizes, std::greater{});
-        auto const low = 2 * reserve + sizes[0] + sizes[1] + sizes[2] + sizes[3];
-        return {unused - low, {bytes(capacity[id]), bytes(unused), bytes(low), bytes(sizes[3])}};
+        auto const low =
+            2 * reserve +
+            std::max<std::int64_t>(sizes[0] + sizes[1] + sizes[2] + sizes[3] - temporary, 0);
+        return {unused - low,
+                {bytes(capacity[id]), bytes(unused), bytes(low), bytes(sizes[3]), keeps_snapshots}};
     }
     bool is_loading(model_group const& g, std::uint64_t id) const {
         return g.done_at == now && has(g.target, id) && !has(g.seats, id);

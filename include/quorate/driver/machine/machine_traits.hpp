@@ -127,6 +127,7 @@ struct machine_traits {
     snapshot_stores::system_range_functions const* linking;
     std::uint32_t own_version;  ///< see `state_summary::version`
     bool loads_in_place;        ///< see `in_place_machine`
+    bool keeps_two_copies;      ///< a host stores both its database and regular snapshots
     bool should_load_in_place;  ///< see machines::should_load_in_place
     bool defers;                ///< see `deferring_machine`
     bool has_digest;            ///< `state_digest`
@@ -318,6 +319,7 @@ constexpr machine_traits traits_of() {
         "turn_done");
     traits.own_version = machines::version_of<machines::unwrapped_type<Machine>>();
     traits.loads_in_place = in_place_machine<own>;
+    traits.keeps_two_copies = durable_machine<Machine> && !syncing_machine<Machine>;
     traits.should_load_in_place = machines::should_load_in_place<own>;
     traits.defers = machines::applies_in_two_steps<Machine>;
     traits.has_digest = machines::has_state_digest<machines::unwrapped_type<Machine>>;
