@@ -83,6 +83,8 @@ public:
     }
     /// The disk is full. What was received of a snapshot that nobody asks for any more goes.
     void make_room() { lacks_room_ = true; }
+    /// No snapshot may be saved meanwhile, because it could be taken for a received one.
+    bool removes_uninstalled() const { return job_ == job::make_room && log_end_; }
     /// A member has fetched a snapshot from this node, which need not stay for it any more.
     void tidy() { is_tidy_ = false; }
     /// Is none left that is older than those of `kept`?
@@ -99,8 +101,10 @@ public:
     /// much of it is there already.
     std::uint64_t open_bytes() const {
         bool const is_open = now_ && now_->is_open && !now_->is_loaded;
-        return is_open && (is_wanted() || is_busy()) ? now_->stored.digest.bytes : 0;
+        return is_open && is_wanted() ? now_->stored.digest.bytes : 0;
     }
+    /// Whether a job still runs for a transfer that has ended.
+    bool is_finishing() const { return now_ && is_busy() && !is_wanted(); }
 
     /// Asks for what is missing.
     template <class Raft, class Network>
@@ -129,9 +133,11 @@ public:
     }
 
     /// Prepares the next job; false if there is nothing to do. First of all the snapshots go that
-    /// are older than those of `kept`.
-    bool begin(kept_snapshots const& kept) {
+    /// are older than those of `kept`. With `log_end`, making room also removes the snapshots that
+    /// were received but never installed, which could otherwise block all later ones.
+    bool begin(kept_snapshots const& kept, std::optional<log_index> log_end = {}) {
         if (is_busy()) return false;
+        log_end_ = log_end;
         if (kept != std::exchange(kept_, kept)) is_tidy_ = false;
         if (!is_wanted()) {
             now_.reset();  // the part that was received stays on the disk
@@ -154,7 +160,10 @@ public:
                 case job::load: return load(*now_, machine);
                 case job::discard: return machine.discard(), failure{};
                 case job::tidy: has_unremoved_ = !shelf_.remove_before(kept_); return {};
-                case job::make_room: return shelf_.remove_parts(), failure{};
+                case job::make_room:
+                    shelf_.remove_parts();
+                    if (log_end_) shelf_.remove_after(std::max(*log_end_, committed_));
+                    return {};
             }
             return {};
         });
@@ -296,6 +305,8 @@ private:
         auto bad = !machine.traits().loads_in_place ? shelf_.load(t.stored, machine, loading_)
                    : t.is_whole                     ? shelf_.verify(t.stored, loading_, true)
                                                     : failure{};
+        if (machine.traits().is_durable && t.stored.digest.bytes <= loading_.bytes)
+            committed_ = std::max(committed_, t.stored.at.index);
         // One that was here before and is damaged would be found again. It must come anew.
         if (bad.code == errc::store_corrupt)
             static_cast<void>(shelf_.use([&](store_type& s) { return s.remove(t.stored); }));
@@ -308,6 +319,9 @@ private:
     core::on_demand<failure> failed_;
     work_progress loading_;
     kept_snapshots kept_;
+    std::optional<log_index> log_end_;
+    /// A database may have committed this snapshot (rule: installation-is-resumed).
+    log_index committed_;
     bool is_tidy_ = true;  ///< none was left that is older than these
     job job_ = job::none;
     bool has_leftovers_ = false;  ///< a machine stands beside the one at work

@@ -230,6 +230,12 @@ public:
         std::lock_guard const lock{guard_};
         remove_parts([](snapshot_id const&) { return true; });
     }
+    /// Removes the whole snapshots of later entries.
+    void remove_after(log_index last) {
+        std::lock_guard const lock{guard_};
+        for (auto const& id : store_.list())
+            if (last < id.at.index) static_cast<void>(store_.remove(id));
+    }
     /// Removes the snapshots up to the newest of these two, but for the two, and parts that the
     /// newest makes useless. So a damaged snapshot goes when another one has taken its place
     /// (rule: damaged-snapshot-is-replaced). One that is being sent stays until the next call. One

@@ -54,7 +54,7 @@ public:
     verdict reserve_save(std::uint64_t bytes, bool compacts, instant now) {
         if (!is_measured()) return {};
         auto const missing = disk_->missing(bytes, copy_kind::temporary);
-        if (missing != 0 && must_wait(compacts, now)) {
+        if (missing != 0 && must_wait(bytes, compacts, now)) {
             save_at_ = now + timeout_ / 5;
             return {.must_wait = true};
         }
@@ -91,6 +91,8 @@ public:
         else disk_->set_reserved(receiving_, rest.bytes);
         return missing;
     }
+    bool is_transfer_refused() const { return is_transfer_refused_; }
+    bool is_disk_contended() const { return disk_->reserved() != 0; }
     void on_transfer_ended() {
         transfer_bytes_ = 0;
         if (disk_) disk_->set_reserved(receiving_, 0);
@@ -114,8 +116,8 @@ public:
 
 private:
     bool is_measured() const { return disk_ && disk_->capacity() != 0; }
-    /// A finished copy may stay for minutes, so the wait for its deletion is bounded.
-    bool must_wait(bool compacts, instant now) {
+    /// Other copies may take minutes, so the wait is bounded unless a compaction needs their space.
+    bool must_wait(std::uint64_t bytes, bool compacts, instant now) {
         if (save_at_ + 5 * timeout_ < now) {
             waits_since_ = now;
             awaited_ = 0;
@@ -123,7 +125,7 @@ private:
         auto const next = disk_->measure_soon();
         if (disk_->reserved() != 0 || (!compacts && disk_->copies() != 0)) {
             awaited_ = 0;
-            return compacts || now < waits_since_ + 5 * timeout_;
+            return (compacts && disk_->usable() < bytes) || now < waits_since_ + 5 * timeout_;
         }
         if (awaited_ == 0) awaited_ = next;
         return disk_->measurements() < awaited_;

@@ -289,7 +289,7 @@ public:
     bool begin(lane which) {
         if (!is_at_work())
             return which == lane::save && maker_ && maker_->must_finish() && maker_->start_job();
-        if (which == lane::fetch) return receiver_.begin(kept());
+        if (which == lane::fetch) return begin_fetch_job();
         if (which == lane::send) return sender_ && sender_->begin(pump_.now());
         if (which == lane::lend) return lender_ && lender_->begin(schedule_.newest());
         if (is_loading()) return load_->begin(pump_.raft()->stable_index());
@@ -488,7 +488,8 @@ private:
     void begin_snapshot() {
         auto const& raft = *pump_.raft();
         auto const at = machine_.applied();
-        if (machine_.is_busy() || raft.stable_index() < at) return;
+        if (machine_.is_busy() || raft.stable_index() < at || receiver_.removes_uninstalled())
+            return;
         auto const room =
             schedule_.newest().at.index < at ? reserve_save() : snapshot_space::verdict{};
         machine_.pass_point();
@@ -539,7 +540,8 @@ private:
         // The leader offers one all the while, and the core takes it after this time.
         duration pause = core::stall_timeouts * options_.core.election_timeout;
         if (bad.code == errc::store_full) {
-            receiver_.make_room();
+            // The received part stays if the transfer may fit once other copies have ended.
+            if (!space_.is_transfer_refused() || !space_.is_disk_contended()) receiver_.make_room();
             pause = space_.pause_transfers(pause, pump_.now());
         }
         tell_failure("no snapshot was received: ", bad, pause);
@@ -632,15 +634,23 @@ private:
     snapshot_space::transfer cost_of_transfer(std::uint64_t bytes, std::uint64_t done) const {
         auto const& traits = machine_.traits();
         auto const own = state_bytes();
-        auto const kind = !pump_.raft()->last_index() ? copy_kind::added
-                          : bytes < own               ? copy_kind::shrinking
-                                                      : copy_kind::temporary;
+        // The reserve covers a small state, such as the catalog's (rule: catalog-passes-limits).
+        bool const is_added = !pump_.raft()->last_index() && (1U << 20U) <= bytes;
+        auto const kind = is_added      ? copy_kind::added
+                          : bytes < own ? copy_kind::shrinking
+                                        : copy_kind::temporary;
         auto all = bytes;
         // A new replica needs the second half for its database, or else for its next snapshot.
         if (kind == copy_kind::added) all += bytes;
         else if (traits.is_durable && !traits.linking)
             all += traits.loads_in_place ? bytes - std::min(bytes, own) : bytes;
         return {all - std::min(all, done), kind};
+    }
+    bool begin_fetch_job() {
+        auto const& raft = *pump_.raft();
+        // A log in repair may need a snapshot beyond its end.
+        if (!space_.is_transfer_refused() || raft.is_repairing()) return receiver_.begin(kept());
+        return receiver_.begin(kept(), raft.last_index());
     }
     void update_reservations() {
         if (is_saving()) space_.on_saved(bytes_saved());
@@ -652,11 +662,12 @@ private:
             bool const has_old = !receiver_.is_tidy(kept()) || receiver_.has_unremoved();
             space_.set_copies(has_old ? std::max(copies, space_.copies()) : copies);
         }
+        if (receiver_.is_finishing()) return;
         if (bytes == 0) return space_.on_transfer_ended();
         auto const missing = space_.reserve_transfer(cost_of_transfer(bytes, receiver_.done()),
                                                      receiver_.is_busy(), pump_.now());
         // A load that has begun runs to its end.
-        if (missing == 0 || receiver_.has_machine() || !is_receiving()) return;
+        if (missing == 0 || receiver_.has_machine()) return;
         receiver_.settled();
         space_.on_transfer_ended();
         fail_transfer(lack_of_space(missing));

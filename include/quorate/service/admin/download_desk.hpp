@@ -58,6 +58,7 @@ public:
         log(b->group, caller_text(call.request, call.client),
             call.subject("download " + name + " from byte " + std::to_string(d->left.begin)));
         backups_.note_download(*b);
+        d->share = b->downloads;
         // The connection drops its source when the port closes.
         response.source = [this, d](auto const& take) { read(d, take); };
         call.respond(std::move(response));
@@ -76,6 +77,7 @@ private:
         group_id group;
         backup_image image;
         byte_range left{};
+        std::shared_ptr<char> share{};  ///< of `held_backup::downloads`
     };
 
     void read(std::shared_ptr<download> const& d,
@@ -88,8 +90,10 @@ private:
         };
         auto const number = d->image.chunk_at(d->left.begin);
         if (!number) return give({}, {});
-        if (auto const held = backups_.find(d->name, d->group)) backups_.read(held, *number, give);
-        else take(std::nullopt);
+        auto const held = backups_.find(d->name, d->group);
+        if (!held) return take(std::nullopt);
+        if (*number + 1 == held->from.id.digest.chunks) d->share.reset();
+        backups_.read(held, *number, give);
     }
 
     /// Only a host, whose backups have a group, shortens its log.

@@ -23,6 +23,8 @@ struct held_backup {
     std::string name;  ///< made from the snapshot's id; it is never used as a path
     open_backup from;  ///< its head has the time at which the backup was taken
     group_id group{};  ///< on a host; none on a single node
+    /// Each download shares this until it reads its last chunk.
+    std::shared_ptr<char> downloads{};
 
     /// "INDEX-TIME". A client finds both in the head of a partial file, and resumes by this key.
     std::string resume_key() const {
@@ -106,9 +108,10 @@ public:
         from.head.taken_at = earlier ? earlier->from.head.taken_at : unix_seconds;
         bool const is_requested = was_requested(earlier);
         remove(earlier);
-        all_.push_back(
-            {std::make_shared<held_backup>(held_backup{std::move(name), std::move(from), group}),
-             now, false, is_requested});
+        all_.push_back({std::make_shared<held_backup>(
+                            held_backup{std::move(name), std::move(from), group,
+                                        earlier ? earlier->downloads : std::make_shared<char>()}),
+                        now, false, is_requested});
         return all_.back().backup;
     }
     /// False if it was not held.
@@ -125,7 +128,8 @@ public:
     }
     /// The disk lacks space. Closes all backups that are not in use; false if there are none.
     bool close_unused(time_point now) {
-        return close_if([&](entry const& e) { return e.is_fetched || e.used + in_use <= now; });
+        return close_if(
+            [&](entry const& e) { return is_fetched_by_all(e) || e.used + in_use <= now; });
     }
 
 private:
@@ -136,8 +140,12 @@ private:
         bool was_requested;
     };
 
+    static bool is_fetched_by_all(entry const& e) {
+        return e.is_fetched && e.backup->downloads.use_count() == 1;
+    }
     static bool is_spent(entry const& e) {
-        return e.is_fetched && e.backup->group && small_bytes < e.backup->from.id.digest.bytes;
+        return is_fetched_by_all(e) && e.backup->group &&
+               small_bytes < e.backup->from.id.digest.bytes;
     }
     template <class Condition>
     bool close_if(Condition holds) {

@@ -255,4 +255,19 @@ BOOST_FIXTURE_TEST_CASE(a_snapshot_that_is_here_comes_again_only_if_it_is_damage
     BOOST_TEST((quorate_test::bytes_machine::loaded == sample.state));
 }
 
+// (rule: copies-reserve-their-bytes)
+BOOST_FIXTURE_TEST_CASE(making_room_removes_a_snapshot_that_was_never_installed, disk_scene) {
+    BOOST_REQUIRE(!shelf.use([](auto& s) { return s.open().second; }));
+    BOOST_REQUIRE(!receive());
+    receiver.settled();
+    for (std::uint64_t const log_end : {10U, 9U}) {
+        receiver.make_room();
+        while (receiver.begin({}, log_index{log_end})) {
+            receiver.run(machine);
+            BOOST_REQUIRE(!receiver.end());
+        }
+        BOOST_TEST(shelf.use([](auto& s) { return s.list().empty(); }) == (log_end == 9));
+    }
+}
+
 BOOST_AUTO_TEST_SUITE_END()

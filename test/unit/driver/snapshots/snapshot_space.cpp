@@ -109,6 +109,8 @@ BOOST_FIXTURE_TEST_CASE(a_compaction_waits_for_other_copies_but_is_not_refused, 
     measure(1000);
     add(a, 600);
     BOOST_TEST(save(b, 500, true).must_wait);
+    BOOST_TEST(save(b, 300, true).bytes_max == 375U);
+    b.on_save_ended();
     a.on_transfer_ended();
     BOOST_TEST(save(b, 500, true).must_wait);  // for a measurement
     measure(16);

@@ -94,6 +94,10 @@ BOOST_AUTO_TEST_CASE(a_host_keeps_no_large_backup_that_was_fetched) {
             if (all.find(b->name, b->group)) groups += std::to_string(b->group.value);
         return groups;
     };
+    auto second_download = added[0]->downloads;
+    all.close_fetched({2});
+    BOOST_TEST(held() == "1234");
+    second_download.reset();
     all.close_fetched({2});
     BOOST_TEST(held() == "234");
     all.close_idle(start + 20s);
