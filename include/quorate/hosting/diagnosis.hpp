@@ -72,8 +72,7 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
         return add(trouble::degraded, [&] {
             return lacks(
                 "check whether the replica has stopped there; if that host lost its disk and has "
-                "no "
-                "catalog, move the replica to a host with a new id (quoratectl replace)");
+                "no catalog, move the replica to a host with a new id (quoratectl replace)");
         });
     }
     if (lacking && !unreachable)
