@@ -226,12 +226,14 @@ private:
                            std::function<intent_progress()> const& look) const {
         group_progress line{participle, options_.json};
         std::uint64_t most = 0, least = UINT64_MAX, moves = 0;
-        auto unblocked_at = steady::now();
+        auto stuck_at = steady::time_point::max();
         for (auto advanced_at = steady::now();;) {
             auto const began = steady::now();
             auto p = look();
-            if (!p.needs_operator) unblocked_at = began;
-            else if (unblocked_at + time_to_join <= began) p.is_stuck = true;
+            // The catalog clears `needs_operator` whenever it examines the groups again.
+            if (moves != p.moves) stuck_at = steady::time_point::max();
+            if (p.needs_operator) stuck_at = std::min(stuck_at, began + time_to_join);
+            if (p.needs_operator && stuck_at <= began) p.is_stuck = true;
             if (p.is_done || p.is_stuck) return p;
             if (std::exchange(moves, p.moves) < p.moves || p.remaining < least)
                 advanced_at = steady::now();
