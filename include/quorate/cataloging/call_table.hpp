@@ -103,8 +103,10 @@ private:
     }
     /// A replica that knows no leader may be outdated, so it is only the last resort.
     static std::optional<reply> take_location(entry& e, reply const& r) {
-        if (r.host && (r.changed != 0 || e.asked.hosts.empty())) e.found = r.host;
-        if (!(r.host && r.changed != 0) && !e.unanswered.empty()) return std::nullopt;
+        bool const knows_leader =
+            r.host && r.changed != 0 && (e.asked.force || r.backup == e.asked.bytes);
+        if (knows_leader || (r.host && e.asked.hosts.empty())) e.found = r.host;
+        if (!knows_leader && !e.unanswered.empty()) return std::nullopt;
         return reply{.host = e.found};
     }
     static std::optional<reply> take_progress(entry& e, reply const& r) {

@@ -33,6 +33,7 @@ enum class verb : std::uint8_t {
     rebuild,  ///< the same, perhaps with a backup
     /// Finds another host with a replica of the first of `groups`. If `hosts` has this host, it
     /// finds only a member that knows a leader of the same group as this host's replica.
+    /// Without `force`, that member must have checked the group's UUID.
     locate,
 };
 inline bool is_known(verb v) { return v <= verb::locate; }
@@ -57,7 +58,7 @@ struct reply {
     std::uint64_t remaining = 0;  ///< for `progress`
     failure obstacle{};           ///< likewise: why one of them cannot go on now
     std::vector<group_set::range> groups{};
-    std::vector<std::byte> backup{};
+    std::vector<std::byte> backup{};  ///< for `locate`: the UUID that the host has checked
     catalog_status status{};
     node_id host{};  ///< for `locate`; none if no host that responds has the group
 };

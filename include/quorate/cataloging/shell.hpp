@@ -255,6 +255,7 @@ private:
         out_.messages.emplace_back(from, answer{c.id,
                                                 verb::locate,
                                                 {.changed = s.leader && !s.joining ? 1U : 0U,
+                                                 .backup = c.what.bytes,
                                                  .host = serves ? self() : node_id{}}});
     }
     void on(node_id from, answer& a) {
@@ -555,6 +556,11 @@ private:
             if (own.state != replica_state::suspended && linked.contains(s.who.id))
                 members.insert(s.who.id);
         r.bytes = encode_value(own.cluster);
+        // Such a host may also still take this replica for the leader. That is harmless only if
+        // a leader cannot commit without another server.
+        r.force = own.quorum.empty() && !own.has_target &&
+                  std::ranges::none_of(own.seats, &seat::witness) &&
+                  1 < std::ranges::count(own.seats, true, &seat::votes);
         calls_.add_search(id, std::move(r), std::move(members), now(), out_);
         run();
     }
