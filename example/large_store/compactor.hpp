@@ -51,6 +51,7 @@ public:
         std::unique_lock lock{guard_};
         if (measured_ && *measured_ / 8 < written_ && freeing_ == 0) measured_.reset();
         while (!measured_) measure(lock);
+        for (auto const& keys : std::exchange(failed_, {})) enqueue(keys);
         auto const stored = *measured_ + written_;
         return stored - std::min(stored, erased_ + freeing_);
     }
@@ -107,8 +108,12 @@ private:
             lock.unlock();
             rocksdb::Slice const first{keys.first};
             rocksdb::Slice const end{keys.second};
-            db_.CompactRange(options, &first, &end).PermitUncheckedError();  // see damage_record
+            auto const status = db_.CompactRange(options, &first, &end);
             lock.lock();
+            if (!status.ok() && !status.IsCorruption()) {
+                failed_.insert(keys);
+                erased_ += freeing_;
+            }
             ++compactions_;
             freeing_ = 0;
             measured_.reset();
@@ -125,6 +130,7 @@ private:
     std::uint64_t freeing_ = 0;              ///< by the compaction that is running
     std::uint64_t compactions_ = 0;          ///< that have ended
     std::set<key_range> due_;
+    std::set<key_range> failed_;  ///< as for lack of space; `row_bytes` tries them again
     bool is_new_ = true;
     bool is_working_ = false;
     std::future<void> worker_;  ///< last, because its destructor waits for `work`

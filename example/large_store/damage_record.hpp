@@ -9,9 +9,12 @@
 #include <algorithm>
 #include <cstdint>
 #include <filesystem>
+#include <fstream>
 #include <mutex>
+#include <random>
 #include <stdexcept>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace large_store {
@@ -25,14 +28,22 @@ inline void check(rocksdb::Status const& status) {
 /// Remembers the first corruption that was found in one database. Any thread may use it.
 class damage_record : public rocksdb::EventListener {
 public:
+    /// The file at `path` keeps the record across restarts.
+    explicit damage_record(std::string path) : path_{std::move(path)} {
+        std::getline(std::ifstream{path_}, text_);
+    }
+
     std::string text() {
         std::lock_guard const lock{guard_};
         return text_;
     }
     rocksdb::Status note(rocksdb::Status status) {
         if (!status.IsCorruption()) return status;
-        std::lock_guard const lock{guard_};
-        if (text_.empty()) text_ = status.ToString();
+        std::unique_lock lock{guard_};
+        if (!text_.empty()) return status;
+        text_ = status.ToString();
+        lock.unlock();
+        std::ofstream{path_} << status.ToString();  // if this fails, a check finds the damage again
         return status;
     }
     /// RocksDB would refuse all further writes, which would stop even the last copy of a group.
@@ -44,18 +55,17 @@ public:
     /// Verifies one table file, because `DB::VerifyChecksum` reads all of them at once. Returns its
     /// size, or 0 at the end of a pass. Calls must not overlap.
     std::uint64_t verify_next_file(rocksdb::DB& db) {
-        std::vector<rocksdb::LiveFileMetaData> files;
-        db.GetLiveFilesMetaData(&files);
-        std::ranges::sort(files, {}, &rocksdb::LiveFileMetaData::file_number);
-        if (verified_ == 0 && !files.empty()) last_of_pass_ = files.back().file_number;
-        for (auto const& file : files) {
-            if (file.file_number <= verified_ || last_of_pass_ < file.file_number) continue;
-            verified_ = file.file_number;
-            verify(file.db_path + file.name);
-            return file.size;
+        if (!is_in_pass_) {
+            db.GetLiveFilesMetaData(&unverified_);
+            // In a fixed order, a host that restarts often would never reach the last files.
+            std::ranges::shuffle(unverified_, std::mt19937{std::random_device{}()});
         }
-        verified_ = 0;
-        return 0;
+        is_in_pass_ = !unverified_.empty();
+        if (!is_in_pass_) return 0;
+        auto const file = std::move(unverified_.back());
+        unverified_.pop_back();
+        verify(file.db_path + file.name);
+        return file.size;
     }
 
 private:
@@ -68,11 +78,11 @@ private:
         }
     }
 
+    std::string path_;
     std::mutex guard_;  ///< protects `text_`
     std::string text_;
-    // File numbers. A pass skips newer files, or under load it would never return to the oldest.
-    std::uint64_t verified_ = 0;
-    std::uint64_t last_of_pass_ = 0;
+    std::vector<rocksdb::LiveFileMetaData> unverified_;
+    bool is_in_pass_ = false;
 };
 
 }  // namespace large_store

@@ -11,6 +11,7 @@
 #include <rocksdb/table.h>
 #include <rocksdb/utilities/write_batch_with_index.h>
 #include <rocksdb/write_batch.h>
+#include <atomic>
 #include <cstdint>
 #include <filesystem>
 #include <memory>
@@ -88,11 +89,7 @@ public:
     /// that it deletes.
     void commit(state own, rocksdb::WriteBatch& batch, std::uint64_t erased = 0) {
         std::lock_guard const lock{guard_};
-        // A compaction of a damaged file would fail again and again, and stall the writes.
-        if (!is_damaged_ && !damage_->text().empty()) {
-            is_damaged_ = true;
-            check(db_->SetOptions({{"disable_auto_compactions", "true"}}));
-        }
+        stop_compacting_if_damaged();
         check(batch.Put("current", *own));
         check(db_->Write({}, &batch));
         compactor_->count(*own, batch.GetDataSize(), is_damaged_ ? 0 : erased);
@@ -104,6 +101,10 @@ public:
 
     rocksdb::DB& rocks() { return *db_; }
     std::uint64_t row_bytes() { return compactor_->row_bytes(); }
+    std::uint64_t verify_next_file() {
+        stop_compacting_if_damaged();
+        return damage_->verify_next_file(*db_);
+    }
     /// 0 if the row is missing or damaged.
     std::uint64_t size_of(rocksdb::WriteBatchWithIndex& pending, std::string const& key) {
         rocksdb::PinnableSlice value;
@@ -119,6 +120,11 @@ public:
     }
 
 private:
+    /// A compaction of a damaged file would fail again and again, and stall the writes.
+    void stop_compacting_if_damaged() {
+        if (!damage_->text().empty() && !is_damaged_.exchange(true))
+            check(db_->SetOptions({{"disable_auto_compactions", "true"}}));
+    }
     void open() {
         rocksdb::DB* opened = nullptr;
         std::filesystem::create_directories(directory_);
@@ -159,14 +165,15 @@ private:
     }
 
     std::string directory_;
-    std::shared_ptr<damage_record> damage_ = std::make_shared<damage_record>();
+    std::shared_ptr<damage_record> damage_ =
+        std::make_shared<damage_record>(directory_ + "/DAMAGED");
     std::unique_ptr<rocksdb::DB> db_;
     std::unique_ptr<compactor> compactor_;
     bool is_closing_ = false;
+    std::atomic<bool> is_damaged_ = false;
     std::mutex guard_;  ///< protects the opening, and the members below
     state current_;
     std::uint64_t last_number_ = 0;
-    bool is_damaged_ = false;
 };
 
 }  // namespace large_store

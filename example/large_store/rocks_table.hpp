@@ -66,9 +66,7 @@ public:
     }
 
     std::string storage_damage() const { return db_->damage().text(); }
-    std::uint64_t check_storage() const {
-        return db_->current() ? db_->damage().verify_next_file(db_->rocks()) : 0;
-    }
+    std::uint64_t check_storage() const { return db_->current() ? db_->verify_next_file() : 0; }
 
     /// The rows at one instant, which are saved while further commands are applied.
     struct frozen {

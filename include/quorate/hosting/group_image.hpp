@@ -70,8 +70,8 @@ public:
         auto const at = by_group_.find(group);
         return at == by_group_.end() ? nullptr : *at->second;
     }
-    /// In ascending order.
     std::size_t size() const { return by_group_.size(); }
+    /// In ascending order.
     std::vector<group_id> groups() const {
         std::vector<group_id> all;
         all.reserve(by_group_.size());

@@ -159,8 +159,8 @@ public:
     shared_type_record<files_type>& types() { return types_; }
     /// One line for the operator, such as that a torn tail was cut; mostly empty.
     std::string note() const { return note_; }
-    /// In ascending order. There are none while the log is not open.
     std::size_t group_count() const { return is_open_ ? journal_.images().size() : 0; }
+    /// In ascending order. There are none while the log is not open.
     std::vector<group_id> groups() const {
         return is_open_ ? journal_.images().groups() : std::vector<group_id>{};
     }

@@ -130,6 +130,7 @@ BOOST_AUTO_TEST_CASE(a_read_a_save_and_a_check_each_report_damage) {
     }
     p.damage_a_row();
     for (int way = 0; way < 3; ++way) {
+        std::filesystem::remove(p.live + "/DAMAGED");
         auto const m = p.open();
         BOOST_TEST(m.storage_damage() == "");
         quorate::writer out;
@@ -138,6 +139,7 @@ BOOST_AUTO_TEST_CASE(a_read_a_save_and_a_check_each_report_damage) {
         if (way == 2) m.check_storage();
         BOOST_TEST(m.storage_damage().starts_with("Corruption"));
     }
+    BOOST_TEST(p.open().storage_damage().starts_with("Corruption"));
 }
 
 BOOST_AUTO_TEST_CASE(writes_go_on_after_a_compaction_has_met_damage) {
