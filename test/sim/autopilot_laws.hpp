@@ -64,10 +64,12 @@ inline survival survival_of(sim::decision_rule const& rule, stores const& workin
                             electorate const& zones) {
     auto const up = rule.those([&](member_id m) { return contains(working, m); });
     auto const witnesses = slot_set::first(rule.members.size()) - rule.those(sim::is_server);
+    auto const holders =
+        (up & rule.those([&](member_id m) { return contains(rule.voters, m); })) - witnesses;
     bool const is_exposed = !rule.commit_table[up - witnesses];
     auto const survives = [&](slot_set failed) {
         return rule.commit_table[up - failed] && rule.elect_table[up - failed] &&
-               !(is_exposed && !((up & failed) - witnesses).empty() &&
+               !(is_exposed && !(holders & failed).empty() &&
                  rule.commit_table[failed | witnesses]);
     };
     survival s{survives({}) ? up.size() : -1, {}};
@@ -265,7 +267,11 @@ public:
     }
 
 private:
-    bool is_seat(std::size_t slot) const { return contains(rule_.voters, members_[slot]); }
+    bool is_seat(std::size_t slot) const { return contains(voters_, members_[slot]); }
+    void exchange(std::size_t seat, std::size_t slot) {
+        std::ranges::replace(rule_.voters, rule_.members[seat], rule_.members[slot]);
+        std::swap(rule_.members[seat], rule_.members[slot]);
+    }
     bool works(member_id m) const { return contains(working_, m); }
     bool may_take(member_id spare, member_id voter) const {
         auto const place = electorate_.placement_of(spare.id);
@@ -280,9 +286,9 @@ private:
         if (!is_seat(seat)) return false;
         for (std::size_t slot = 0; slot < members_.size(); ++slot) {
             if (is_seat(slot) || !may_take(rule_.members[slot], members_[seat])) continue;
-            std::swap(rule_.members[seat], rule_.members[slot]);
+            exchange(seat, slot);
             if (try_from(seat + 1, dead_replaced + (works(members_[seat]) ? 0 : 1))) return true;
-            std::swap(rule_.members[seat], rule_.members[slot]);
+            exchange(seat, slot);
         }
         return false;
     }
@@ -322,6 +328,7 @@ private:
     std::size_t listed_;
     sim::decision_rule rule_;  ///< its members are exchanged, while its tables stay
     stores members_;           ///< as they are seated now
+    stores voters_ = rule_.voters;
     survival survival_;
     bool may_be_unlisted_;
     bool is_majority_ = quorate::kind_of(electorate_.quorum) == quorate::majority::name;
