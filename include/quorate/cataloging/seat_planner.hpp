@@ -257,18 +257,27 @@ private:
             if (!g_.is_damaged(s)) continue;
             if (auto next = replace_safely(s); next.is_possible()) return next;
             if (!g_.all.is_calm || !g_.is_quiet) continue;  // a host may soon be able to take it
-            if (auto next = rebuild(s); next && fits_again(s)) return next;
+            if (auto next = rebuild(s); next && !host_of(s).refuses_any_size()) {
+                auto const missing = missing_for_rebuild(s);
+                if (missing == 0) return next;
+                blocked = {.kind = step_kind::obstacle,
+                           .subject = s.who.id,
+                           .reason = " to rebuild its damaged replica; free space, or add a host",
+                           .missing_bytes = missing};
+                continue;
+            }
             blocked = {step_kind::obstacle, s.who.id,
                        "has a damaged replica, which is kept because the group needs it, and no "
                        "other host can take one; add a host, or see doc/repair.md"};
         }
         return blocked;
     }
-    /// Whether `readmit` would follow the deletion of this replica, whose size is rounded up.
-    bool fits_again(seat const& s) const {
+    /// What `readmit` would lack after the deletion of this replica, whose size is rounded up.
+    std::uint64_t missing_for_rebuild(seat const& s) const {
         auto const& h = host_of(s);
-        return !h.refuses_any_size() &&
-               g_.missing_on(s.who.id, h.incoming) <= h.disk.footprint_of(g_.bytes / 5 * 4);
+        auto const missing = g_.missing_on(s.who.id, h.incoming);
+        auto const freed = h.disk.footprint_of(g_.bytes / 5 * 4);
+        return freed < missing ? missing - freed : 0;
     }
     /// Only a majority is spread again later, so another system must survive the same zones.
     step replace_safely(seat const& s) const {

@@ -311,6 +311,8 @@ BOOST_AUTO_TEST_CASE(a_damaged_voter_is_deleted_only_if_its_host_would_take_it_a
     BOOST_TEST(s.orders(order_kind::erase, 3));
     s.host(3).is_low = true;
     BOOST_TEST((s.next().kind == step_kind::obstacle));
+    s.host(3).disk = {1000, 93, 100};
+    BOOST_TEST((s.next().subject.value == 3 && s.next().missing_bytes == 7));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
