@@ -132,6 +132,12 @@ public:
         return excess(bytes + reserved_ + unmeasured_ + kept_free(bytes, kind),
                       status_.available_bytes);
     }
+    /// Whether the disk would be low if these bytes and all reserved ones were written.
+    bool would_be_low(std::uint64_t bytes) const {
+        return headroom() < static_cast<std::int64_t>(bytes + reserved_ + unmeasured_);
+    }
+    /// Whether the reserve covers many copies of this size.
+    bool is_small(std::uint64_t bytes) const { return bytes < std::min(mebibyte, reserve_ / 16); }
     /// The most that another copy can write, whatever its estimate.
     std::uint64_t usable() const { return excess(writable(), reserved_ + unmeasured_); }
     /// How many of these reserved bytes the log or other programs have taken since.

@@ -58,6 +58,11 @@ public:
     bool has_machine() const { return job_ == job::load || has_leftovers_; }
     /// Whether the last removal of old snapshots has left some, and no other one is due.
     bool has_unremoved() const { return is_tidy_ && has_unremoved_; }
+    /// The size of the snapshots that remain besides the kept ones. Precondition: `is_tidy`.
+    std::uint64_t unremoved_bytes() const {
+        assert(is_tidy_);
+        return unremoved_bytes_;
+    }
     /// Whether the job loads a state of several chunks.
     bool loads_large_state() const { return job_ == job::load && 1 < now_->stored.digest.chunks; }
     /// Counts a job that waits for other groups' jobs as one more byte per `interval`, so that the
@@ -159,7 +164,10 @@ public:
                 case job::write: return write(*now_);
                 case job::load: return load(*now_, machine);
                 case job::discard: return machine.discard(), failure{};
-                case job::tidy: has_unremoved_ = !shelf_.remove_before(kept_); return {};
+                case job::tidy:
+                    has_unremoved_ = !shelf_.remove_before(kept_);
+                    unremoved_bytes_ = shelf_.bytes_besides(kept_);
+                    return {};
                 case job::make_room:
                     shelf_.remove_parts();
                     if (log_end_) shelf_.remove_after(std::max(*log_end_, committed_));
@@ -171,6 +179,7 @@ public:
     }
     /// Takes what the job gave. Gives the failure that ended the transfer.
     failure end() {
+        if (removes_uninstalled() && unremoved_bytes_ != 0) tidy();  // to count them again
         auto const done = std::exchange(job_, job::none);
         if (done == job::make_room) lacks_room_ = false;
         if (done == job::tidy) is_tidy_ = true;
@@ -319,6 +328,7 @@ private:
     core::on_demand<failure> failed_;
     work_progress loading_;
     kept_snapshots kept_;
+    std::uint64_t unremoved_bytes_ = 0;  ///< belongs to the job while `is_tidy_` is false
     std::optional<log_index> log_end_;
     /// A database may have committed this snapshot (rule: installation-is-resumed).
     log_index committed_;

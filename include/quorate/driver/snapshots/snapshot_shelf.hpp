@@ -252,6 +252,14 @@ public:
             if (is_old(id)) return false;
         return true;
     }
+    /// The size of all whole snapshots but these two.
+    std::uint64_t bytes_besides(kept_snapshots const& kept) {
+        std::lock_guard const lock{guard_};
+        std::uint64_t sum = 0;
+        for (auto const& id : store_.list())
+            if (id != kept.newest && id != kept.older) sum += id.digest.bytes;
+        return sum;
+    }
 
 private:
     /// What `restore` has found.

@@ -42,6 +42,10 @@ public:
         if (disk_) disk_->set_copies(copies_, bytes);
     }
     std::uint64_t copies() const { return copies_; }
+    bool is_small(std::uint64_t bytes) const { return !is_measured() || disk_->is_small(bytes); }
+    bool would_be_low(std::uint64_t bytes) const {
+        return is_measured() && disk_->would_be_low(bytes);
+    }
     /// When a replica at rest must report its progress, or ask again.
     instant deadline(instant now) const {
         if (now < save_at_) return save_at_;
@@ -123,9 +127,10 @@ private:
             awaited_ = 0;
         }
         auto const next = disk_->measure_soon();
-        if (disk_->reserved() != 0 || (!compacts && disk_->copies() != 0)) {
+        if (disk_->reserved() + disk_->copies() != 0) {
             awaited_ = 0;
-            return (compacts && disk_->usable() < bytes) || now < waits_since_ + 5 * timeout_;
+            bool const is_blocked = compacts && disk_->reserved() != 0 && disk_->usable() < bytes;
+            return is_blocked || now < waits_since_ + 5 * timeout_;
         }
         if (awaited_ == 0) awaited_ = next;
         return disk_->measurements() < awaited_;

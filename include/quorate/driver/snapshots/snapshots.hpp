@@ -231,7 +231,7 @@ public:
     bool is_receiving() const { return receiver_.wanted().has_value(); }
     /// The disk space that snapshots will still take, if the state grows as fast as the log.
     std::uint64_t bytes_needed() const {
-        if (database_) return state_bytes();
+        if (database_ || is_replacing_) return state_bytes();
         if (!receiver_.is_tidy(kept())) return 0;  // an old one is being removed
         auto const next =
             schedule_.newest().digest.bytes + schedule_.new_bytes(machine_.applied_bytes());
@@ -490,6 +490,7 @@ private:
         auto const at = machine_.applied();
         if (machine_.is_busy() || raft.stable_index() < at || receiver_.removes_uninstalled())
             return;
+        bool const is_short = is_hosted && !database_ && space_.would_be_low(bytes_needed());
         auto const room =
             schedule_.newest().at.index < at ? reserve_save() : snapshot_space::verdict{};
         machine_.pass_point();
@@ -506,6 +507,7 @@ private:
         }
         begin_saving(raft.base_at(at), network_.cluster());
         maker_->limit_to(room.bytes_max);
+        if (is_short && !machine_.traits().linking) is_replacing_ = true;
     }
     void end_snapshot() {
         bool const is_over = maker_->end_job();
@@ -517,6 +519,7 @@ private:
         if (auto const bad = maker_->take_failure()) return fail_save(bad);
         tell_success();
         if (schedule_.taken(maker_->made())) cut_log();
+        if (is_replacing_) early_.ask(compaction_need::trim);
         if (machine_.traits().is_comparable()) {
             saved_ = maker_->report(machine_.traits());
             pump_.step([&](auto& core, auto&) { core.saved(saved_); });
@@ -626,7 +629,7 @@ private:
     snapshot_space::verdict reserve_save() {
         auto const bytes = bytes_needed();
         // Hard links take no space, and a host's reserve covers its small regular snapshots.
-        if (machine_.traits().linking || (is_hosted && !database_ && bytes < (1U << 20U)))
+        if (machine_.traits().linking || (is_hosted && !database_ && space_.is_small(bytes)))
             return {};
         return space_.reserve_save(bytes, !database_, pump_.now());
     }
@@ -652,16 +655,28 @@ private:
         if (!space_.is_transfer_refused() || raft.is_repairing()) return receiver_.begin(kept());
         return receiver_.begin(kept(), raft.last_index());
     }
+    /// A backup or a member may still read old snapshots.
+    void count_database_copies() {
+        auto copies = bytes_saved() + schedule_.newest().digest.bytes +
+                      std::min(receiver_.open_bytes(), receiver_.done());
+        if (!schedule_.keeps_only_newest()) copies += schedule_.older().digest.bytes;
+        space_.set_copies(receiver_.is_tidy(kept()) ? copies + receiver_.unremoved_bytes()
+                                                    : std::max(copies, space_.copies()));
+    }
+    void count_replaced_snapshot() {
+        is_replacing_ = is_saving() || !receiver_.is_tidy(kept()) ||
+                        (early_.is_asked() && !schedule_.keeps_only_newest());
+        auto copies = is_replacing_ ? state_bytes() : 0;
+        if (is_saving() && !maker_->is_verifying()) copies = std::min(copies, bytes_saved());
+        space_.set_copies(copies);
+    }
     void update_reservations() {
         if (is_saving()) space_.on_saved(bytes_saved());
         else space_.on_save_ended();
         auto const bytes = receiver_.open_bytes();
-        if (database_ && !machine_.traits().linking) {
-            auto const copies =
-                bytes_saved() + schedule_.newest().digest.bytes + std::min(bytes, receiver_.done());
-            bool const has_old = !receiver_.is_tidy(kept()) || receiver_.has_unremoved();
-            space_.set_copies(has_old ? std::max(copies, space_.copies()) : copies);
-        }
+        if (database_ && !machine_.traits().linking) count_database_copies();
+        if constexpr (is_hosted)
+            if (is_replacing_) count_replaced_snapshot();
         if (receiver_.is_finishing()) return;
         if (bytes == 0) return space_.on_transfer_ended();
         auto const missing = space_.reserve_transfer(cost_of_transfer(bytes, receiver_.done()),
@@ -835,6 +850,9 @@ private:
     std::uint64_t differences_ = 0;
     bool is_stopped_ = false;
     bool has_untyped_snapshot_ = false;
+    /// The host is short of space, so the last snapshot is deleted as soon as the new one has been
+    /// verified. Otherwise a backup of all groups could double the used space.
+    bool is_replacing_ = false;
     std::uint8_t failed_saves_ = 0;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
     std::atomic<bool> is_fetch_queued_{false};
