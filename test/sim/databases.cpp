@@ -1,8 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// Hosts whose databases forget unsynced commits when the power fails. `sim::fleet` cannot run them,
-// because it demands a snapshot for each compacted log.
+// Hosts whose databases forget unsynced commits when the power fails.
 
 #include <algorithm>
 #include <array>
@@ -76,7 +75,8 @@ struct database_hosts {
             .entropy = {dice.split()},
             .observer = {{&oracle.snapshots}, &oracles, &p},
             .live_bytes_max = sim::pick(dice, 16U << 10U, 32U << 10U),
-            .log_slack_bytes = 16U << 10U};
+            .log_slack_bytes = 16U << 10U,
+            .disk_reserve_bytes = 0};
         o.group_log_bytes_max = o.node.entry_bytes_max = sim::pick(dice, 4U << 10U, 64U << 10U);
         o.snapshot_jobs_max = sim::pick(dice, 1U, 4U);
         o.witness = n == witness_host;

@@ -87,6 +87,8 @@ run_simulation() { # 110: twenty times as many seeds, all different from those o
     built demo simulation cores simulate || return
     check side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
     check side_by_side catalogs 1000001 -- catalogs 2000001
+    check env QUORATE_FIRST_SEED=5 QUORATE_SEEDS=$((5 * long_seeds)) $demo/simulation \
+        -t sim_catalog_space
     check env QUORATE_LONG=1 $demo/simulation -t 'sim_existing_stores/*every_step'
     check env QUORATE_LONG=1 $demo/cores
     check $demo/simulate --sessions --witnesses --first 2001 --seeds $((long_seeds / 20))
@@ -231,6 +233,9 @@ run_large_groups() { # 30: serves, moves and restores 4 GiB on RocksDB; needs 25
 }
 run_database_faults() { # 10: power cuts of hosts on RocksDB; needs root
     with_large_store database_faults.py
+}
+run_small_disks() { # 5: a dead host's replicas do not fit until a host is added; needs root
+    with_large_store small_disks.py
 }
 
 # === releases: formats, messages and public names

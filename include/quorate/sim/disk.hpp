@@ -107,11 +107,13 @@ public:
     disk_errors told;
     direct_writes direct;
     latency const* speed = nullptr;  ///< of direct writes; null: they take no time
+    /// The size in bytes that `space` reports. Only `faults.bytes_max` limits the files.
+    std::uint64_t capacity = 1U << 30U;
 
-    /// What `faults.bytes_max` leaves of a disk of 1 GiB; nothing without that fault.
+    /// What `faults.bytes_max` leaves of the disk; nothing without that fault.
     std::optional<disk_space> space() const {
         if (faults.bytes_max == disk_faults::never) return std::nullopt;
-        return disk_space{bytes() < faults.bytes_max ? faults.bytes_max - bytes() : 0, 1U << 30U};
+        return disk_space{bytes() < faults.bytes_max ? faults.bytes_max - bytes() : 0, capacity};
     }
 
     /// The process died: its bytes stay in the cache, its locks are gone.

@@ -10,11 +10,13 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/sim/disk.hpp>
 #include <quorate/sim/world.hpp>
+#include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <span>
 #include <string>
@@ -167,6 +169,7 @@ public:
         size = f.body_->seen().size();
         return {};
     }
+    std::optional<disk_space> free_space(std::string const&) const { return disk_->space(); }
 
 private:
     static failure dead() { return {errc::store_io, "the simulated process has crashed"}; }

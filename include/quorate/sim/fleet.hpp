@@ -112,8 +112,8 @@ public:
         h.clock = draw_clock(world_, p, options_.cluster);
         h.node = std::make_unique<host_type>(
             executor{world_, p, executor::kind::cpu, h.cpu_latency}, options_of_host(n),
-            [this, &p](group_id group) {
-                return ledger<typename Subject::machine>{oracles_.at(group), p};
+            [this, &p](replica_info const& r) {
+                return machine_type{oracles_.at(r.group), p, nullptr, r.directory};
             });
         if (before_open) before_open(n, *h.node);
         h.node->async_open([this, &h, n](error_code ec) {
@@ -223,6 +223,8 @@ public:
     }
 
 private:
+    using machine_type = ledger<typename Subject::machine>;
+
     static constexpr char const* name = "fleet";
 
     log_stores::wal_options<files> log_on(files const& on) const {
@@ -256,6 +258,7 @@ private:
                                        .snapshot_transfers_max = options_.snapshot_transfers_max,
                                        .log_slack_bytes = options_.log_slack_bytes,
                                        .small_state_bytes_max = options_.small_state_bytes_max};
+        o.disk_reserve_bytes = c.disk_reserve_bytes;
         o.witness = is_witness_host(n);
         if (c.has_disk_executor) o.disk = executor{world_, p, executor::kind::disk, h.disk_latency};
         if (c.machine) o.machine = executor{world_, p, executor::kind::cpu, h.machine_latency};
@@ -279,7 +282,7 @@ private:
             else oracle.on_store(n, {});
             if (image && oracle.at(n).store()) oracle.on_inspect(n, image->log.contents());
             oracle.check_durable();
-            if (image && !has_snapshot(*image, on))
+            if (image && !syncing_machine<machine_type> && !has_snapshot(*image, on))
                 oracle.fail_at(n,
                                "recovery: its log was compacted, but no durable snapshot covers "
                                "the removed entries");

@@ -24,6 +24,7 @@
 #include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
 #include <span>
+#include <string>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -53,6 +54,7 @@ inline std::uint64_t command_number(bytes_view payload) {
 /// A machine that keeps its data on `process::disk`, where it outlives the process. Only such a
 /// machine runs as a `durable_machine`. A default-constructed one uses no disk, and has the data
 /// with which the cluster begins. Once the process is dead, the machine must not change the disk.
+/// In a fleet, `open_simulated` gets `replica_info::directory` if it accepts a second argument.
 template <class M>
 concept stored_machine = requires(M const& m, process& owner) {
     { M::open_simulated(owner) } -> std::same_as<M>;
@@ -88,9 +90,11 @@ public:
     };
 
     ledger() = default;
-    /// `delays`: the world that delays the end of a deferred `apply`.
-    ledger(witness& oracle, process& owner, world* delays = nullptr)
-        : machine_(open(owner)), oracle_{&oracle}, owner_{&owner}, world_{delays} {}
+    /// `delays`: the world that delays the end of a deferred `apply`. `directory`: see
+    /// `replica_info`.
+    ledger(witness& oracle, process& owner, world* delays = nullptr,
+           std::string const& directory = {})
+        : machine_(open(owner, directory)), oracle_{&oracle}, owner_{&owner}, world_{delays} {}
 
     result apply(command&& c, entry_place const& at = {}) {
         count(c.number);
@@ -206,8 +210,11 @@ private:
           oracle_{origin.oracle_},
           owner_{origin.owner_},
           world_{origin.world_} {}
-    static plain open([[maybe_unused]] process& owner) {
-        if constexpr (stored_machine<Machine>) return plain(Machine::open_simulated(owner));
+    static plain open([[maybe_unused]] process& owner,
+                      [[maybe_unused]] std::string const& directory) {
+        if constexpr (requires { Machine::open_simulated(owner, directory); })
+            return plain(Machine::open_simulated(owner, directory));
+        else if constexpr (stored_machine<Machine>) return plain(Machine::open_simulated(owner));
         else return plain{};
     }
     void count(std::uint64_t number) {

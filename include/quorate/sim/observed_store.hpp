@@ -195,6 +195,11 @@ public:
     {
         return inner_.quota();
     }
+    void expect_snapshot(std::uint64_t bytes)
+        requires is_shared
+    {
+        inner_.expect_snapshot(bytes);
+    }
     auto& shared_space()
         requires is_shared
     {

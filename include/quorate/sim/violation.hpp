@@ -102,6 +102,8 @@ inline constexpr checked_property checked_properties[] = {
     {"O39", "a host with a new disk is joining until its replicas are replaced", suspects::none},
     {"O40", "a loss that a report allows does no harm", suspects::none},
     {"O41", "a restore ends with one whole cluster that has the data", suspects::none},
+    {"O42", "no move or backup fills a disk", suspects::none},
+    {"O43", "a catalog makes the repairs that fit, and then changes nothing", suspects::none},
     {"recovery", "a restarted node finds all data that it synced, or detects the damage",
      suspects::store},
     {"codec", "whatever a node encodes can be decoded", suspects::policies},
