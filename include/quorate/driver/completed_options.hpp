@@ -25,6 +25,15 @@ node_options<Policies> completed(node_options<Policies> o) {
     return o;
 }
 
+/// Whether these completed options put the snapshots outside the log's directory.
+template <class Options>
+bool has_separate_snapshots([[maybe_unused]] Options const& o) {
+    if constexpr (requires { o.snapshots.directory.starts_with(o.store.directory + "/"); })
+        return !o.store.directory.empty() &&
+               !o.snapshots.directory.starts_with(o.store.directory + "/");
+    else return false;
+}
+
 }  // namespace quorate::inline v1::driver
 
 #include <quorate/macros/pop.hpp>

@@ -16,6 +16,7 @@
 #include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/file_policy_warning.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
@@ -75,6 +76,7 @@ public:
           options_{options},
           machine_{machine},
           files_warning_{driver::file_policy_warning(options)},
+          is_separate_{driver::has_separate_snapshots(options)},
           shelf_{std::move(options.snapshots)},
           // The entries of a witness are small, and its snapshots are empty.
           schedule_{options.witness ? options.snapshot_log_bytes / 32 + 1
@@ -647,6 +649,8 @@ private:
         if (kind == copy_kind::added) all += bytes;
         else if (traits.is_durable && !traits.linking)
             all += traits.loads_in_place ? bytes - std::min(bytes, own) : bytes;
+        // The log's disk has room for one snapshot, even if they are on another file system.
+        if (is_separate_) all = bytes;
         return {all - std::min(all, done), kind};
     }
     bool begin_fetch_job() {
@@ -830,6 +834,7 @@ private:
     node_options<Policies>& options_;
     machine_lane<Policies>& machine_;
     char const* files_warning_;  ///< reads the options, before `shelf_` takes them
+    bool is_separate_;           ///< likewise
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;
     early_compaction early_;
