@@ -98,7 +98,7 @@ inline char const* to_string(errc e) {
         case errc::access_denied: return "the caller does not have permission to make this request";
         case errc::timed_out: return "the request timed out; check the servers and the network";
         case errc::host_full:
-            return "a host of this group is full: move or destroy groups, free disk space, or "
+            return "a host of this group is full: delete data, add disk space or a host, or "
                    "raise the host's limits";
         case errc::session_busy:
             return "another write of this session is in flight; wait, or use another session";

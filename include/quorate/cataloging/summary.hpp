@@ -202,7 +202,10 @@ private:
                 return codecs::concat(
                     {"host ", h.id.value,
                      " is silent; unless it returns, its replicas are replaced in ",
-                     piloting::time_text(std::max(s.dead_after - all.host(h.id).failed_for, {}))});
+                     piloting::time_text(std::max(s.dead_after - all.host(h.id).failed_for, {})),
+                     h.space->missing_bytes == 0 ? ""
+                                                 : "; the others may lack the space for them, so "
+                                                   "start it again or add a host"});
         for (auto const& h : s.hosts)
             if (h.health == host_health::starting && all.host(h.id).is_unstable)
                 return codecs::concat(
