@@ -18,6 +18,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/service/admin/held_backups.hpp>
 #include <quorate/service/admin/port_owner.hpp>
+#include <quorate/space.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -124,12 +125,18 @@ private:
         if (at->second.waiting.empty()) return void(takers_.erase(at));
         at->second.taking.swap(at->second.waiting);
         held_.close_fetched(group);
-        if (!held_.make_room(now(), group, takers_.size() - 1))
+        if ((!held_.empty() && is_short_of_space() && !held_.close_large(group, now())) ||
+            !held_.make_room(now(), group, takers_.size() - 1))
             return answer(
                 group,
                 {errc::queue_full, "this server is busy with other backups; try again later"},
                 nullptr);
         take(group);
+    }
+    bool is_short_of_space() const {
+        auto const disk =
+            source_.host ? source_.host->status().disk : source_.node.value().status().disk;
+        return disk_level::tight <= disk.level;
     }
     void take(group_id group) {
         auto const node = source_.find(group);

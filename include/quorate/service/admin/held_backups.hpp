@@ -128,8 +128,16 @@ public:
     }
     /// The disk lacks space. Closes all backups that are not in use; false if there are none.
     bool close_unused(time_point now) {
-        return close_if(
-            [&](entry const& e) { return is_fetched_by_all(e) || e.used + in_use <= now; });
+        return close_if([&](entry const& e) { return is_unused(e, now); });
+    }
+    /// The disk has room for only one large backup of a group, because each one keeps an old
+    /// snapshot. Closes those of this group; false if one is in use.
+    bool close_large(group_id group, time_point now) {
+        auto const is_large = [group](entry const& e) {
+            return e.backup->group == group && small_bytes < e.backup->from.id.digest.bytes;
+        };
+        close_if([&](entry const& e) { return is_large(e) && is_unused(e, now); });
+        return std::ranges::none_of(all_, is_large);
     }
 
 private:
@@ -142,6 +150,9 @@ private:
 
     static bool is_fetched_by_all(entry const& e) {
         return e.is_fetched && e.backup->downloads.use_count() == 1;
+    }
+    static bool is_unused(entry const& e, time_point now) {
+        return is_fetched_by_all(e) || e.used + in_use <= now;
     }
     static bool is_spent(entry const& e) {
         return is_fetched_by_all(e) && e.backup->group &&

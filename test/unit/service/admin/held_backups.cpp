@@ -108,4 +108,16 @@ BOOST_AUTO_TEST_CASE(a_host_keeps_no_large_backup_that_was_fetched) {
     BOOST_TEST(held() == "3");
 }
 
+BOOST_AUTO_TEST_CASE(a_short_disk_holds_one_large_backup_of_a_group) {
+    held_backups all;
+    auto large = snapshot_at(2);
+    large.id.digest.bytes = 1U << 20U;
+    auto const kept = all.add(snapshot_at(1), 100, start);
+    auto const closed = all.add(large, 100, start);
+    BOOST_TEST(all.close_large({2}, start));
+    BOOST_TEST(!all.close_large({}, start + 19s));
+    BOOST_TEST(all.close_large({}, start + 20s));
+    BOOST_TEST((all.find(kept->name) && !all.find(closed->name)));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
