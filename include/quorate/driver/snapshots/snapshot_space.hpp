@@ -130,7 +130,10 @@ private:
         if (disk_->reserved() + disk_->copies() != 0) {
             awaited_ = 0;
             bool const is_blocked = compacts && disk_->reserved() != 0 && disk_->usable() < bytes;
-            return is_blocked || now < waits_since_ + 5 * timeout_;
+            // Other replicas are about to delete the snapshots that they have replaced.
+            bool const expects_room = compacts && copies_ < disk_->copies() &&
+                                      disk_->missing(bytes, copy_kind::added) != 0;
+            return is_blocked || now < waits_since_ + (expects_room ? 120 : 5) * timeout_;
         }
         if (awaited_ == 0) awaited_ = next;
         return disk_->measurements() < awaited_;

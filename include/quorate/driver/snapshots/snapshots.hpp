@@ -650,7 +650,7 @@ private:
         else if (traits.is_durable && !traits.linking)
             all += traits.loads_in_place ? bytes - std::min(bytes, own) : bytes;
         // The log's disk has room for one snapshot, even if they are on another file system.
-        if (is_separate_) all = bytes;
+        if (is_separate_ && !traits.is_durable) all = bytes;
         return {all - std::min(all, done), kind};
     }
     bool begin_fetch_job() {

@@ -125,7 +125,7 @@ private:
         if (at->second.waiting.empty()) return void(takers_.erase(at));
         at->second.taking.swap(at->second.waiting);
         held_.close_fetched(group);
-        if ((!held_.empty() && is_short_of_space() && !held_.close_large(group, now())) ||
+        if ((!held_.empty() && !held_.close_large(group, spare_bytes(), now())) ||
             !held_.make_room(now(), group, takers_.size() - 1))
             return answer(
                 group,
@@ -133,10 +133,12 @@ private:
                 nullptr);
         take(group);
     }
-    bool is_short_of_space() const {
+    /// Until the disk is full.
+    std::uint64_t spare_bytes() const {
         auto const disk =
             source_.host ? source_.host->status().disk : source_.node.value().status().disk;
-        return disk_level::tight <= disk.level;
+        if (disk == disk_status{}) return ~std::uint64_t{0};
+        return disk_level::full <= disk.level ? 0 : disk.available_bytes - disk.needed_bytes;
     }
     void take(group_id group) {
         auto const node = source_.find(group);

@@ -130,11 +130,12 @@ public:
     bool close_unused(time_point now) {
         return close_if([&](entry const& e) { return is_unused(e, now); });
     }
-    /// The disk has room for only one large backup of a group, because each one keeps an old
-    /// snapshot. Closes those of this group; false if one is in use.
-    bool close_large(group_id group, time_point now) {
-        auto const is_large = [group](entry const& e) {
-            return e.backup->group == group && small_bytes < e.backup->from.id.digest.bytes;
+    /// Each backup keeps an old snapshot on the disk. Closes those of this group beside which
+    /// another would not fit into `spare_bytes`; false if one of them is in use.
+    bool close_large(group_id group, std::uint64_t spare_bytes, time_point now) {
+        auto const is_large = [&](entry const& e) {
+            auto const bytes = e.backup->from.id.digest.bytes;
+            return e.backup->group == group && small_bytes < bytes && spare_bytes < bytes;
         };
         close_if([&](entry const& e) { return is_large(e) && is_unused(e, now); });
         return std::ranges::none_of(all_, is_large);

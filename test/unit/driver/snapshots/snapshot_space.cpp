@@ -117,4 +117,13 @@ BOOST_FIXTURE_TEST_CASE(a_compaction_waits_for_other_copies_but_is_not_refused, 
     BOOST_TEST(save(b, 500, true).bytes_max == 14U);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_compaction_that_would_fill_the_disk_awaits_replacements, two_replicas) {
+    a.set_copies(200);
+    measure(150);
+    BOOST_TEST(save(b, 100, true).must_wait);
+    a.set_copies(0);
+    measure(350);
+    BOOST_TEST(!b.reserve_save(100, true, now).must_wait);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -114,9 +114,10 @@ BOOST_AUTO_TEST_CASE(a_short_disk_holds_one_large_backup_of_a_group) {
     large.id.digest.bytes = 1U << 20U;
     auto const kept = all.add(snapshot_at(1), 100, start);
     auto const closed = all.add(large, 100, start);
-    BOOST_TEST(all.close_large({2}, start));
-    BOOST_TEST(!all.close_large({}, start + 19s));
-    BOOST_TEST(all.close_large({}, start + 20s));
+    BOOST_TEST(all.close_large({2}, 0, start));
+    BOOST_TEST(all.close_large({}, 1U << 20U, start));
+    BOOST_TEST(!all.close_large({}, 0, start + 19s));
+    BOOST_TEST(all.close_large({}, 0, start + 20s));
     BOOST_TEST((all.find(kept->name) && !all.find(closed->name)));
 }
 
