@@ -44,7 +44,7 @@ write_copies copies_of(Commits const& commits, std::size_t count, slot_set witne
         static bool elects(slot_set) { return true; }
     } const rule{commits};
     auto const all = slot_set::first(count);
-    membership::voter_facts const usual{all - witnesses, all - witnesses};
+    membership::voter_facts const usual{all - witnesses, all - witnesses, witnesses};
     membership::voter_facts const exposed{all, all, witnesses, slot_set{}};
     write_copies c{!commits(all - witnesses)};
     for (auto const& [name, slots] : zones) {
