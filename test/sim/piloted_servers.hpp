@@ -139,20 +139,16 @@ public:
     }
     /// Holds back what `a` sends to `b`.
     void stall_link(std::size_t a, std::size_t b, duration d) {
-        auto& until = stalled_links_[{a, b}];
-        until = std::max(until, now() + d);
-        c.net().stall(a, b, until);
+        c.net().stall(a, b, now() + d);
         views_[a][b].stalled_until = views_[b][a].stalled_until =
             std::max(views_[a][b].stalled_until, now() + d);
     }
 
-    /// Heals the links and disks. What hangs already cannot be woken, so stalls run to their end.
+    /// Heals the links and disks. A hung write cannot be woken, so a disk stalls to the end.
     void calm() {
         c.calm();
         for (std::size_t a = 1; a <= servers.nodes; ++a)
             if (now() < stalled_until_[a]) stall_disk(a, {});
-        for (auto const& [link, until] : stalled_links_)
-            if (now() < until) c.net().stall(link.first, link.second, until);
     }
 
     /// Leaves half of the reserve, or too little for any write.
@@ -269,7 +265,6 @@ private:
     by_node<by_node<view>> views_{};
     by_node<instant> stalled_until_{};  ///< of each disk
     by_node<instant> measured_at_{};    ///< when each node knows how full its disk is
-    std::map<std::pair<std::size_t, std::size_t>, instant> stalled_links_;
     std::string story_;
 };
 
