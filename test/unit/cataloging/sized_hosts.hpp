@@ -153,7 +153,7 @@ private:
                 BOOST_REQUIRE_MESSAGE(0 <= present.first, "a move has made host " << id << " low");
         }
         answer_poll(seen, id, r);
-        host_condition const before = h;
+        auto const before = static_cast<host_condition const&>(h);
         timers[id].observe(seen.hosts().at({id}), all.options, times.silence());
         timers[id].judge(seen.hosts().at({id}), all.options, times.silence(), now, h);
         h.health = before.health;
@@ -161,7 +161,7 @@ private:
         work->on_disk({id}, old.second);
         if (before != h) work->examine_all();
     }
-    void obey(std::uint64_t number, order const& o) {
+    void obey(std::uint64_t number, cataloging::order const& o) {
         auto& g = groups.at(o.group.value);
         if (std::exchange(g.number, number) == number) return;
         BOOST_REQUIRE(o.what == order_kind::change && g.target.empty());
