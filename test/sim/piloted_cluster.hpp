@@ -145,8 +145,14 @@ public:
     /// The cluster must recover, and then keep its state. Afterwards no node is alive.
     void settle() {
         recover();
-        auto const before = entries();
+        if (c.failed()) return;
+        auto before = entries();
+        auto const recovered = configuration_at(leader()).current;
         run_for(2 * dead_after);
+        // A lent vote also returns if that gains nothing, as after a server has changed its zone.
+        if (!c.failed() && leader() != 0 &&
+            returns_votes(recovered, configuration_at(leader()).current))
+            before = entries();
         is_loaded_ = false;
         run_for(dead_after);
         if (c.failed()) return;
