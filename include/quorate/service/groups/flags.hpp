@@ -9,6 +9,7 @@
 #include <quorate/hosting/group_set.hpp>
 #include <quorate/service/groups/limit_flags.hpp>
 #include <quorate/service/process/complete_options.hpp>
+#include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/serve_flags.hpp>
 #include <string>
 #include <utility>

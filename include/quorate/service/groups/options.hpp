@@ -10,7 +10,7 @@
 #include <quorate/quorums/majority_or_tree.hpp>
 #include <quorate/service/groups/host_observer.hpp>
 #include <quorate/service/machine/options.hpp>
-#include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/flag.hpp>
 #include <quorate/service/process/serve_policies.hpp>
 #include <string>
 #include <vector>

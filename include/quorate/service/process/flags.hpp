@@ -6,33 +6,23 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <functional>
-#include <quorate/service/text/odd_characters.hpp>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/service/process/flag.hpp>
+#include <quorate/service/text/nearest_name.hpp>
 #include <quorate/service/text/words.hpp>
 #include <quorate/types.hpp>
+#include <quorate/version.hpp>
 #include <span>
-#include <sstream>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-/// A command line as a table of flags, to which the library and a program both add.
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// A command line as a table of flags, from which its parser and its help follow. Pure.
 namespace quorate::inline v1::service {
-
-/// Takes a flag's name and value. Returns one line that says what is wrong, or an empty string.
-using flag_reader = std::function<std::string(std::string const&, std::string const&)>;
-
-struct flag {
-    std::string name;   ///< with its dashes
-    std::string value;  ///< what the help calls its value, such as "FILE"; empty if it takes none
-    std::string help;   ///< one paragraph, without line breaks
-    flag_reader read;   ///< called each time the flag is given
-    /// Flags with the same text here exclude each other and themselves. The text is the error.
-    std::string conflict{};
-};
-
-// The readers below refer to `out`, which must outlive them.
 
 /// Stores the value as it is.
 inline flag_reader value_into(std::string& out) {
@@ -41,33 +31,6 @@ inline flag_reader value_into(std::string& out) {
         return std::string{};
     };
 }
-/// Stores the value, which must not contain control characters.
-inline flag_reader text_into(std::string& out) {
-    return [&out](std::string const& name, std::string const& value) {
-        if (std::ranges::any_of(value, is_control))
-            return name + ": " + in_quotes(value) + " must not contain control characters";
-        out = value;
-        return std::string{};
-    };
-}
-/// Stores a decimal from `min` to `max`, which `Number` must be able to hold. For a duration, the
-/// decimal counts its units.
-template <class Number>
-flag_reader bounded_into(Number& out, std::uint64_t min, std::uint64_t max = UINT64_MAX) {
-    return [&out, min, max](std::string const& name, std::string const& value) {
-        auto const number = parse_digits(value);
-        if (!number || *number < min || max < *number) {
-            auto const range = max == UINT64_MAX
-                                   ? "of " + std::to_string(min) + " or more"
-                                   : "from " + std::to_string(min) + " to " + std::to_string(max);
-            return name + ": " + in_quotes(value) + " is not a number " + range;
-        }
-        out = static_cast<Number>(*number);
-        return std::string{};
-    };
-}
-/// Stores a decimal from 0 to 100,000,000.
-inline flag_reader number_into(std::uint32_t& out) { return bounded_into(out, 0, 100'000'000); }
 /// Stores a decimal from 0 to 2^63 - 1.
 inline flag_reader large_number_into(std::uint64_t& out) { return bounded_into(out, 0, INT64_MAX); }
 /// Appends the log indexes of a list such as "12,15".
@@ -83,29 +46,86 @@ inline flag_reader indexes_into(std::vector<log_index>& out) {
         return std::string{};
     };
 }
-/// For a flag without a value: stores `to`.
-template <class T>
-flag_reader assign_to(T& out, T to) {
-    return [&out, to](std::string const&, std::string const&) {
-        out = to;
-        return std::string{};
-    };
+
+/// What `--version` prints for a program that is released with quorate.
+inline std::string version_line(std::string_view program) {
+    return codecs::concat({program, " ", QUORATE_VERSION_STRING, "\n"});
 }
+
+/// `head`, and `text` in a column beside it, in lines of at most 100 columns.
+[[gnu::cold]] inline std::string help_paragraph(std::string_view head, std::string_view text) {
+    constexpr std::size_t indent = 24;
+    constexpr std::size_t columns = 100;
+    auto out = codecs::concat({"  ", head});
+    auto column = out.size() + 2 > indent ? columns : out.size();
+    while (!(text = trimmed(text)).empty()) {
+        auto const word = text.substr(0, text.find_first_of(" \t\r\n"));
+        text.remove_prefix(word.size());
+        if (column > indent && column + 1 + word.size() > columns) {
+            out += '\n';
+            column = 0;
+        }
+        auto const blanks = column < indent ? indent - column : 1;
+        out.append(blanks, ' ').append(word);
+        column += blanks + word.size();
+    }
+    out += '\n';
+    return out;
+}
+
+struct flag_row : flag {
+    std::string_view group{};  ///< its heading in the help
+};
 
 /// The flags of a program, in the order of its help.
 class flag_table {
 public:
-    /// Adds a flag, or replaces the one with the same name.
-    void add(flag f) {
-        auto const known = std::ranges::find(flags_, f.name, &flag::name);
-        if (known == flags_.end()) flags_.push_back(std::move(f));
-        else *known = std::move(f);
+    /// The flags that are added next go below this heading, which must outlive the table. The help
+    /// has the headings in the order of their first calls, after the flags without a heading.
+    [[gnu::cold]] void group(std::string_view heading) {
+        group_ = heading;
+        if (std::ranges::find(groups_, heading) == groups_.end()) groups_.push_back(heading);
+    }
+    /// Adds a flag, or replaces the one with the same name. The row is valid until the next call.
+    [[gnu::cold]] flag_row& add(flag f) {
+        auto const* const known = find(f.name);
+        auto& row =
+            known ? flags_[static_cast<std::size_t>(known - flags_.data())] : flags_.emplace_back();
+        row = {std::move(f), group_};
+        return row;
+    }
+    /// The same with less code at each call.
+    [[gnu::cold]] flag_row& add(char const* name, char const* value, std::string_view text,
+                                flag_reader read, flag_kind kind = flag_kind::setting) {
+        return add({name, value, std::string{text}, std::move(read), {}, kind});
+    }
+    /// Adds `--version`. `is_wanted` must outlive the table.
+    void add_version(bool& is_wanted) {
+        add("--version", "", "prints the version", assign_to(is_wanted, true), flag_kind::action);
     }
 
-    bool has(std::string_view name) const {
-        for (flag const& f : flags_)
-            if (f.name == name) return true;
-        return false;
+    /// Null if there is no such flag.
+    flag_row const* find(std::string_view name) const {
+        for (auto const& f : flags_)
+            if (f.name == name) return &f;
+        return nullptr;
+    }
+    bool has(std::string_view name) const { return find(name) != nullptr; }
+    std::vector<flag_row> const& rows() const { return flags_; }
+    std::vector<std::string_view> const& groups() const { return groups_; }
+
+    /// The flag that a mistyped name most likely means; empty if no flag is similar.
+    [[gnu::cold]] std::string_view nearest(std::string_view typed) const {
+        nearest_name search{typed};
+        for (auto const& f : flags_) search.consider(f.name);
+        return search.best();
+    }
+    /// The error for an unknown flag. Pass it without its value, which may be a secret.
+    [[gnu::cold]] std::string unknown_option(std::string_view name) const {
+        auto const meant = nearest(name);
+        return codecs::concat({"unknown option ", in_quotes(name),
+                               meant.empty() ? "; --help lists them" : "; did you mean ", meant,
+                               meant.empty() ? "" : "?"});
     }
 
     /// The flag with this name, until the table changes. Precondition: there is one.
@@ -139,15 +159,14 @@ public:
             wants_help = !has_only_words && (word == "--help" || word == "-h");
             if (wants_help) return "";
             auto const name = word.substr(0, word.find('='));
-            auto const f = std::ranges::find(flags_, name, &flag::name);
+            auto const* const f = find(name);
             std::string error;
             if (read_word_ && word == "--" && !has_only_words) {
                 has_only_words = true;
-            } else if (has_only_words || (read_word_ && f == flags_.end() && !is_option(word))) {
+            } else if (has_only_words || (read_word_ && !f && !is_option(word))) {
                 error = read_word_(std::exchange(previous_flag, ""), word);
-            } else if (f == flags_.end()) {
-                // Without its value, which may be a secret.
-                error = "unknown option " + in_quotes(name) + "; --help lists them";
+            } else if (!f) {
+                error = unknown_option(name);
             } else if (std::ranges::find(conflicts, f->conflict) != conflicts.end()) {
                 error = f->conflict;
             } else {
@@ -161,11 +180,18 @@ public:
     }
 
     /// A paragraph for each flag and for `--help`, in lines of at most 100 columns.
-    std::string help() const {
+    [[gnu::cold]] std::string help() const {
         std::string out;
-        for (auto const& f : flags_)
-            out += paragraph(f.value.empty() ? f.name : f.name + " " + f.value, f.help);
-        return out + paragraph("--help", "this text");
+        for (auto const heading : groups_) {
+            bool needs_heading = !heading.empty();
+            for (auto const& f : flags_) {
+                if (f.group != heading) continue;
+                if (std::exchange(needs_heading, false))
+                    out += codecs::concat({out.empty() ? "" : "\n", heading, ":\n"});
+                out += help_paragraph(trimmed(codecs::concat({f.name, " ", f.value})), f.help);
+            }
+        }
+        return out + help_paragraph("--help", "this text");
     }
 
 private:
@@ -181,30 +207,15 @@ private:
         if (has_equals) return f.read(f.name, all[at].substr(f.name.size() + 1));
         return ++at == all.size() ? f.name + " needs a value" : f.read(f.name, all[at]);
     }
-    static std::string paragraph(std::string const& head, std::string const& text) {
-        constexpr std::size_t indent = 23;  // each word is preceded by one more blank
-        constexpr std::size_t columns = 100;
-        std::string out;
-        std::string line = "  " + head + " ";
-        auto const end_line = [&] {
-            out += line.substr(0, line.find_last_not_of(' ') + 1) + "\n";
-            line.assign(indent, ' ');
-        };
-        if (line.size() > indent) end_line();
-        line.resize(indent, ' ');
-        std::istringstream words{text};
-        for (std::string word; words >> word;) {
-            if (line.size() > indent && line.size() + 1 + word.size() > columns) end_line();
-            line += " " + word;
-        }
-        end_line();
-        return out;
-    }
 
-    std::vector<flag> flags_;
+    std::vector<flag_row> flags_;
+    std::vector<std::string_view> groups_{std::string_view{}};
+    std::string_view group_;
     flag_reader read_word_;
 };
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
-#include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/flag.hpp>
 #include <quorate/service/process/log_format.hpp>
 #include <string>
 #include <string_view>

@@ -7,7 +7,7 @@
 #include <quorate/machines/sessions.hpp>
 #include <quorate/node.hpp>
 #include <quorate/service/machine/options.hpp>
-#include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/flag.hpp>
 #include <quorate/service/process/serve_policies.hpp>
 #include <string>
 #include <vector>

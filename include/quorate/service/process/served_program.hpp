@@ -13,7 +13,7 @@
 #include <quorate/node/start.hpp>
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/machine/table.hpp>
-#include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/flag.hpp>
 #include <quorate/service/process/options.hpp>
 #include <string>
 #include <vector>

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <quorate/service/process/autopilot_flags.hpp>
 #include <quorate/service/process/complete_options.hpp>
+#include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/serve_flags.hpp>
 #include <string>
 #include <vector>

@@ -2,6 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <quorate/service/process/complete_options.hpp>
+#include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/standard_flags.hpp>
 #include <string>
 #include <utility>
