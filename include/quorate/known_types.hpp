@@ -60,6 +60,21 @@ inline std::string text(std::uint32_t level, std::string_view unit = {}) {
     else if ((level & with_sessions) != 0) out += " (with sessions)";
     return (level & with_zones) != 0 ? out + " and zones" : out;
 }
+/// What a program that knows `known` lacks of `level`, in an operator's words.
+constexpr char const* missing_text(std::uint32_t known, std::uint32_t level) {
+    auto const bits = level & ~known & ~alternatives;
+    if ((known & alternatives) < (level & alternatives)) return "the new commands or fields";
+    if ((bits & (with_sessions | with_session_window)) != 0) return "the client sessions";
+    if ((bits & ~of_library) != 0) return "a state machine wrapper";
+    return (bits & with_zones) != 0 ? "the zones and spares" : "the snapshot format";
+}
+/// Why `program`, which knows `known`, cannot run in a cluster of this level.
+[[gnu::cold]] inline std::string too_old_text(std::string program, std::uint32_t known,
+                                              std::uint32_t level) {
+    program.append(" lacks ").append(missing_text(known, level));
+    program.append(" of the release that the cluster has enabled; run that release or a later one");
+    return program;
+}
 
 }  // namespace quorate::inline v1::levels
 

@@ -63,17 +63,22 @@ inline std::string state_text(service::member_view const& m, service::cluster_vi
            (m.refuses ? ", REFUSES ENTRIES: see doc/repair.md" : "");
 }
 
-/// The level in use, and a line for each program that members run. Empty if the server reports
-/// neither.
-inline std::string programs_text(service::cluster_view const& v) {
+/// A line for each program that members run, and whether the newest is enabled. Empty if the server
+/// reports neither.
+inline std::string programs_text(service::cluster_view const& v, std::string const& tool) {
     if (v.level == 0 &&
         std::ranges::none_of(v.members, [](auto const& m) { return m.level_known.has_value(); }))
         return "";
-    auto out = "\nlevel in use: " + quorate::announcements::level_text(v.level) + "\n";
+    std::string out = "\n";
     for (auto const& p : service::programs_of(v.members))
         out += p.nodes + ": " + service::terminal_text(p.program) +
                (p.is_old ? "; OLD PROGRAM\n" : "\n");
-    return out;
+    auto const release = service::release_state_of(v);
+    if (release.text.empty()) return out;
+    out += service::terminal_text(release.text) + ".\n";
+    if (!release.needs_upgrade) return out;
+    return out + "When all servers run the new program and you will not go back, run: " + tool +
+           " upgrade\n";
 }
 
 /// Empty unless the leader has an autopilot, or it is paused.
@@ -106,7 +111,7 @@ inline std::string members_table(service::cluster_view const& v, std::string con
                ", commit index " + std::to_string(v.commit.value) + ")\n";
     if (!v.change.empty()) out += "change in progress: " + service::terminal_text(v.change) + "\n";
     out += aligned(rows, [](std::size_t i) { return i == 0 || i == 3 || i == 4; });
-    return out + protection_line(v) + autopilot_line(v) + programs_text(v);
+    return out + protection_line(v) + autopilot_line(v) + programs_text(v, program);
 }
 
 /// How far a change has come, from the leader's view. `subject` is the member that the request

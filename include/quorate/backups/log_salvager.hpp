@@ -101,10 +101,7 @@ private:
         auto const level = membership::era_of(log_.configurations.back().payload.view()).level;
         if (auto const known = machine_.traits().commands.level; !levels::supports(known, level))
             return {errc::wrong_policies,
-                    codecs::concat({"salvage: the cluster uses ",
-                                    levels::text(level, " kinds of commands"),
-                                    ", but this program supports only ", levels::text(known),
-                                    "; use a newer program"})};
+                    levels::too_old_text("salvage: this program", known, level)};
         // No node has this store, so none accepts what a durable machine commits here.
         if (auto f = machine_.open({~log_.identity.store.high, ~log_.identity.store.low})) return f;
         if (machine_.position().at.index && !database_)

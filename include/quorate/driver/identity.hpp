@@ -141,10 +141,7 @@ public:
         auto const level =
             from.configurations.empty() ? 0 : from.configurations.back().value.era.level;
         if (!levels::supports(level_most_, level) && !is_witness(self_.store) && !bad)
-            bad = {errc::wrong_policies,
-                   codecs::concat({"the cluster uses ", levels::text(level, " kinds of commands"),
-                                   ", but this program supports only ", levels::text(level_most_),
-                                   "; run a newer program"})};
+            bad = {errc::wrong_policies, levels::too_old_text("this program", level_most_, level)};
         if (call_ != start_call::bootstrap || from.configurations.empty()) return from;
         auto const differs = differences(bootstrapping_->plan(), from.configurations.back().value);
         if (!differs.empty()) report_->text += "; the bootstrap list differs: " + differs;

@@ -27,7 +27,7 @@ inline failure validate_version(std::string_view version) {
             "the program's version must have at most 63 printable ASCII characters, and no comma"};
 }
 
-/// Such as "3 command types".
+/// Such as "3 command types", for metrics and JSON, where scripts compare it.
 inline std::string level_text(std::uint32_t level) {
     if (level == 0) return "no level";
     return levels::text(level,

@@ -142,10 +142,7 @@ inline failure check_types(local_identity const& self, local_identity const& oth
     for (local_identity const* one : {&self, &other})
         if (by_level && !supports(*one))
             return {errc::wrong_policies,
-                    codecs::concat({name_of(*one), " supports only ",
-                                    levels::text(one->commands.level, " kinds of commands"),
-                                    ", but the cluster uses ", levels::text(newest.level),
-                                    "; start a newer program there"})};
+                    levels::too_old_text(name_of(*one), one->commands.level, newest.level)};
     return {};
 }
 

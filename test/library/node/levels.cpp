@@ -167,8 +167,7 @@ BOOST_AUTO_TEST_CASE(a_second_release_takes_over_node_by_node) {
     fresh[2].reset();
     std::optional<basic_cluster<test_policies, old_shop>::node_type> old;
     c.replace(3, old);
-    BOOST_TEST(c.refused.find("the cluster uses 3 kinds of commands") != std::string::npos,
-               c.refused);
+    BOOST_TEST(c.refused.find("lacks the new commands or fields") != std::string::npos, c.refused);
     BOOST_TEST(!c.write(leader, put{1}));
 }
 
@@ -210,7 +209,7 @@ BOOST_AUTO_TEST_CASE(the_level_rises_only_when_the_last_learner_knows_it) {
     BOOST_REQUIRE_MESSAGE(!demoted.ec, demoted.value.text);
 
     auto const refusal = c.raise(leader(), 3).text;
-    BOOST_TEST(refusal.find("node 3 supports level 2 at most") != std::string::npos, refusal);
+    BOOST_TEST(refusal.find("node 3 runs an older release") != std::string::npos, refusal);
     c.replace(3, fresh[2]);
     BOOST_TEST(c.raise(leader(), 3).index.value != 0U);
     outcome_of_call<std::uint32_t> told;

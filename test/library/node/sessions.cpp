@@ -163,8 +163,7 @@ BOOST_AUTO_TEST_CASE(a_running_cluster_gets_sessions_node_by_node) {
     fresh[2].reset();
     std::optional<shops<shop>::node_type> old;
     c.replace(3, old);
-    BOOST_TEST(c.refused.find("the cluster uses 2 kinds of commands (with pipelined sessions)") !=
-                   std::string::npos,
+    BOOST_TEST(c.refused.find("lacks the client sessions of the release") != std::string::npos,
                c.refused);
 }
 

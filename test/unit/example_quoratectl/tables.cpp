@@ -42,4 +42,20 @@ BOOST_AUTO_TEST_CASE(progress_shows_the_member_that_catches_up) {
     BOOST_TEST(quoratectl::change_progress(view, {}) == "node 4 has 37 % of a snapshot");
 }
 
+BOOST_AUTO_TEST_CASE(the_members_show_whether_their_release_is_enabled) {
+    cluster_view view{.asked = {1}, .leader = {1}, .level = 2};
+    view.members = {{.id = {1}, .program_version = "1.4", .level_known = 2},
+                    {.id = {2}, .program_version = "1.5", .level_known = 3}};
+    BOOST_TEST(quoratectl::programs_text(view, "ctl") == R"(
+node 1: version 1.4; OLD PROGRAM
+node 2: version 1.5
+Not enabled yet: release 1.5.
+When all servers run the new program and you will not go back, run: ctl upgrade
+)");
+    view.level = 3;
+    view.members[0] = {.id = {1}, .program_version = "9", .level_known = 9, .witness = true};
+    BOOST_TEST(quoratectl::programs_text(view, "ctl")
+                   .ends_with("\nAll features of release 1.5 are enabled.\n"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -441,7 +441,7 @@ BOOST_AUTO_TEST_CASE(with_a_level_both_know_its_commands_and_agree_on_them) {
         return judge(self, group, other);
     };
     BOOST_TEST(!meets(2, {1, 2}));
-    BOOST_TEST(contains(meets(3, {1, 2}).text, "but the cluster uses 3"));
+    BOOST_TEST(contains(meets(3, {1, 2}).text, "lacks the new commands or fields"));
     BOOST_TEST(contains(meets(2, {1, 4}).text, "different command or result types"));
 }
 
@@ -479,7 +479,7 @@ BOOST_AUTO_TEST_CASE(a_cluster_with_zones_refuses_programs_before_version_5) {
     BOOST_TEST(!judge(self, group, decode_hello(encode(joiner)).value()));
     joiner.versions.most = 4;
     auto const why = judge(self, group, decode_hello(encode(joiner)).value());
-    BOOST_TEST(contains(why.text, "uses 2 and zones; start a newer program"), why.text);
+    BOOST_TEST(contains(why.text, "lacks the zones and spares of the release"), why.text);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -38,7 +38,7 @@ namespace quorate::inline v1::driver {
     if (levels::covers(known | levels::with_state_types, wanted))
         return "does not record the types of its state";
     return codecs::concat(
-        {"supports level ", levels::text(known), " at most, not level ", levels::text(wanted)});
+        {"runs an older release, which lacks ", levels::missing_text(known, wanted)});
 }
 
 /// The membership change that a caller at this node waits for, one at a time. Before it asks the
@@ -250,7 +250,7 @@ private:
             bad = {errc::configuration_invalid,
                    known ? codecs::concat({name, " ", level_shortfall(*known, wanted_->level),
                                            "; upgrade the program on that node first"})
-                         : name + " is not connected, so its level is unknown; start it"};
+                         : name + " is not connected, so its release is unknown; start it"};
         };
         now.for_each_member(check);
         std::ranges::for_each(next.members, check);

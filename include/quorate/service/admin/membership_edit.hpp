@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -20,6 +21,7 @@
 #include <quorate/service/admin/system_text.hpp>
 #include <quorate/types.hpp>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -315,13 +317,16 @@ private:
         // If a member is not connected, the leader refuses and names it.
         wanted_.level = now_.level_known;
         is_done_ = levels::covers(now_.level, wanted_.level);
+        std::string_view version;  // unless forced, all servers have the same
+        for (auto const& m : members)
+            if (!m.witness && m.level_known == now_.level_known) version = m.program_version;
         if (is_done_)
-            note_ = "nothing to enable: the cluster already uses " +
-                    announcements::level_text(now_.level);
+            note_ = "nothing to enable: the cluster already uses all features of " +
+                    release_name(version, "this release");
         else
-            note_ = (r.plan ? "would enable " : "enabled ") +
-                    enabled_text(now_.level, wanted_.level) + ", which cannot be undone; the " +
-                    "new level is " + announcements::level_text(wanted_.level);
+            note_ = codecs::concat({r.plan ? "would enable " : "enabled ",
+                                    enabled_text(now_.level, wanted_.level, version),
+                                    "; this cannot be undone"});
         return "";
     }
 

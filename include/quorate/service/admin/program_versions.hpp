@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/node/program_version.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
@@ -47,7 +48,7 @@ inline bool runs_old_program(member_view const& m, std::span<member_view const> 
 /// Members that run the same program.
 struct program_users {
     std::string nodes;    ///< such as "node 1" or "nodes 1, 2"
-    std::string program;  ///< such as "version 1.4, supports 3 command types"
+    std::string program;  ///< such as "version 1.4"
     bool is_old = false;
 };
 
@@ -56,12 +57,12 @@ inline std::vector<program_users> programs_of(std::span<member_view const> membe
     std::vector<program_users> all;
     for (auto const& m : members) {
         auto text = "version " + (m.program_version.empty() ? "unknown" : m.program_version);
-        if (m.level_known.value_or(0) != 0)
-            text += ", supports " + announcements::level_text(m.level_known.value_or(0));
         if (m.witness) text += ", as a witness";
         auto const id = " " + std::to_string(m.id.value);
-        auto const same = std::ranges::find(all, text, &program_users::program);
-        if (same == all.end()) all.push_back({noun + id, text, runs_old_program(m, members)});
+        bool const is_old = runs_old_program(m, members);  // two releases may name one version
+        auto same = all.begin();
+        while (same != all.end() && (same->program != text || same->is_old != is_old)) ++same;
+        if (same == all.end()) all.push_back({noun + id, text, is_old});
         else same->nodes = (noun + "s").append(same->nodes, same->nodes.find(' ')).append("," + id);
     }
     return all;
@@ -77,23 +78,50 @@ inline std::string why_not_upgradable(std::span<member_view const> members,
     return "the old program still runs on " + old + ": start the new one there, and try again";
 }
 
-/// What raising the level enables. Precondition: `to` has more than `from`.
-inline std::string enabled_text(std::uint32_t from, std::uint32_t to) {
+/// Such as "release 1.5.0", or `otherwise` for a program without a version of its own.
+inline std::string release_name(std::string_view version, char const* otherwise) {
+    if (version.empty() || version == unreported_version || version.starts_with("quorate "))
+        return otherwise;
+    return codecs::concat({"release ", version});
+}
+
+/// What raising the level to that of the program with this version enables.
+/// Precondition: `to` has more than `from`.
+inline std::string enabled_text(std::uint32_t from, std::uint32_t to,
+                                std::string_view version = {}) {
     std::string out;
-    auto const add = [&](std::string const& what) { out += (out.empty() ? "" : " and ") + what; };
-    auto const count = (to & levels::alternatives) - (from & levels::alternatives);
+    auto const add = [&](std::string_view what) {
+        out.append(out.empty() ? "" : ", with ") += what;
+    };
     auto const features = to & ~from & ~levels::alternatives;
-    auto const sessions = levels::with_sessions | levels::with_session_window;
-    if (count != 0)
-        add(std::to_string(count) + (from == 0 ? "" : " new") +
-            (count == 1 ? " command type" : " command types"));
-    if ((features & sessions) != 0)
-        add((features & levels::with_sessions) != 0 ? "sessions" : "pipelined sessions");
-    if ((features & ~sessions & ~levels::of_library) != 0)
-        add("the commands of a state machine wrapper");
+    // A flag, and not a release, brings the zones.
+    if (!levels::covers(from | levels::with_zones, to))
+        add(release_name(version, "the new release"));
+    if ((features & levels::with_sessions) != 0) add("exactly-once writes");
     if ((features & levels::with_zones) != 0) add("zones, spares and the autopilot");
-    if ((features & levels::with_state_types) != 0) add("the state's types in snapshots");
     return out;
+}
+
+/// Whether the cluster uses all that the newest program of its servers offers.
+struct release_state {
+    std::string text{};  ///< a sentence without its period; empty if no server's level is known
+    bool needs_upgrade = false;
+};
+
+inline release_state release_state_of(cluster_view const& view) {
+    member_view const* newest = nullptr;
+    for (auto const& m : view.members) {
+        if (m.witness || m.level_known.value_or(0) == 0 || runs_old_program(m, view.members))
+            continue;
+        if (!newest || m.id == view.leader) newest = &m;  // `upgrade` takes the leader's level
+    }
+    if (!newest) return {};
+    auto const known = newest->level_known.value_or(0);
+    auto const& version = newest->program_version;
+    if (!levels::covers(view.level, known))
+        return {"Not enabled yet: " + enabled_text(view.level, known, version), true};
+    return {codecs::concat(
+        {"All features of ", release_name(version, "this release"), " are enabled"})};
 }
 
 }  // namespace quorate::inline v1::service

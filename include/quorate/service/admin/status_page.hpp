@@ -191,8 +191,10 @@ inline http_response status_page(node_status const& status, std::optional<cluste
                          is_removed(status) ? ", as this node last knew them" : "",
                          member_table(status, *view, place)};
         if (!is_removed(status)) sections += autopilot_section(status, *view);
-        sections += html{"<section><h2>Programs</h2><p>Feature level in use: {}.</p>{}</section>\n",
-                         announcements::level_text(view->level), program_table(view->members)};
+        auto const release = release_state_of(*view).text;
+        sections += html{"<section><h2>Programs</h2>{}{}</section>\n",
+                         release.empty() ? html{} : html{"<p>{}.</p>", release},
+                         program_table(view->members)};
         sections += quorum_section(status, *view);
     }
     sections += node_section(status, view);

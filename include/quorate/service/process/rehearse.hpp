@@ -94,10 +94,7 @@ private:
         auto const level = rehearsals::era_after(log_, log_.last).level;
         auto const known = machine_.traits().commands.level;
         if (bad || levels::supports(known, level)) return bad;
-        return {errc::wrong_policies,
-                codecs::concat({"the cluster uses ", levels::text(level, " kinds of commands"),
-                                ", but this program supports only ", levels::text(known),
-                                "; run a newer program"})};
+        return {errc::wrong_policies, levels::too_old_text("this program", known, level)};
     }
     /// Checks the state and the commands, as a node does when it starts.
     failure check_start(bool has_types) {

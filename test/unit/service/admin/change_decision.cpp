@@ -64,7 +64,7 @@ BOOST_AUTO_TEST_CASE(an_upgrade_is_refused_while_a_member_runs_the_old_program) 
     r.level_known = 3;
     for (auto& m : r.members) m.level_known = 3;
     auto const text = decide({.verb = cluster_verb::upgrade, .plan = true}, r).text;
-    BOOST_TEST(text.find("would enable 1 new command type") != std::string::npos, text);
+    BOOST_TEST(text.find("would enable the new release;") != std::string::npos, text);
 }
 
 BOOST_AUTO_TEST_CASE(a_change_that_is_based_on_another_configuration_conflicts) {

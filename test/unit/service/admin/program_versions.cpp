@@ -33,8 +33,15 @@ BOOST_AUTO_TEST_CASE(a_version_must_fit_into_a_line_of_a_list) {
 }
 
 BOOST_AUTO_TEST_CASE(an_upgrade_names_what_it_enables) {
-    BOOST_TEST(enabled_text(0x102, 0x304) == "2 new command types and pipelined sessions");
-    BOOST_TEST(enabled_text(0x002, 0x302) == "sessions");
+    BOOST_TEST(enabled_text(0x102, 0x304, "1.5") == "release 1.5");
+    BOOST_TEST(enabled_text(2, 3, "quorate 0.3.0") == "the new release");
+    BOOST_TEST(enabled_text(0x002, 0x302) == "the new release, with exactly-once writes");
+}
+
+BOOST_AUTO_TEST_CASE(two_releases_with_one_version_are_listed_apart) {
+    std::vector<member_view> const members{{.id = {1}, .program_version = "1", .level_known = 3},
+                                           {.id = {2}, .program_version = "1", .level_known = 2}};
+    BOOST_TEST(why_not_upgradable(members).starts_with("the old program still runs on node 2 ("));
 }
 
 BOOST_AUTO_TEST_CASE(a_witness_neither_is_old_nor_makes_a_server_old) {

@@ -122,7 +122,7 @@ BOOST_AUTO_TEST_CASE(changes_and_upgrades_appear_only_when_there_are_any) {
     BOOST_TEST(!has(page(v), "upgrade"));
     v.level_known = 3;
     for (auto const* const part :
-         {"in progress", "enables 1 new command type,", "Old system", "New system"})
+         {"in progress", "enables the new release,", "Old system", "New system"})
         BOOST_TEST(has(page(v), part), "the page lacks " << part);
 }
 
