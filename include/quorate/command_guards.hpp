@@ -4,6 +4,7 @@
 #define QUORATE_COMMAND_GUARDS_HPP
 
 #include <concepts>
+#include <quorate/fwd.hpp>
 #include <quorate/machines/markers.hpp>
 #include <quorate/optional_members.hpp>
 #include <type_traits>
@@ -118,9 +119,13 @@ class guard {
     using answer = typename Name::answer;
 
     template <class T>
+    static constexpr bool returns_admission = requires(T const& c) {
+        { Name::template call<M>(c) } -> std::same_as<admission>;
+    };
+    template <class T>
     static constexpr bool takes = requires(T const& c) {
         { Name::template call<M>(c) } -> std::convertible_to<answer>;
-    };
+    } || returns_admission<T>;
     /// No template argument is deduced from braces.
     template <class T>
     static constexpr bool non_template_takes =
@@ -166,22 +171,28 @@ public:
     }
 
     /// The answer of the function for the whole command, or `otherwise` if there is none.
-    static answer ask_for_command([[maybe_unused]] command const& c,
+    template <class Answer = answer>
+    static Answer ask_for_command([[maybe_unused]] command const& c,
                                   [[maybe_unused]] answer otherwise) {
         if constexpr (takes<command>) return Name::template call<M>(c);
         else return otherwise;
     }
     /// The answer of the overload for the alternative in `c`, or `otherwise` if there is none.
-    static answer ask_for_alternative([[maybe_unused]] command const& c, answer otherwise) {
+    template <class Answer = answer>
+    static Answer ask_for_alternative([[maybe_unused]] command const& c, answer otherwise) {
         if constexpr ((has_overload<Alternative>() || ...))
             if (!c.valueless_by_exception())
                 return std::visit(
-                    [&]<class T>([[maybe_unused]] T const& alternative) -> answer {
+                    [&]<class T>([[maybe_unused]] T const& alternative) -> Answer {
                         if constexpr (has_overload<T>()) return Name::template call<M>(alternative);
                         else return otherwise;
                     },
                     c);
         return otherwise;
+    }
+    /// Whether any function that is asked returns an `admission`.
+    static constexpr bool has_reasons() {
+        return (returns_admission<command> || ... || overload_has_reasons<Alternative>());
     }
 
 private:
@@ -196,6 +207,11 @@ private:
         if constexpr (template_takes_variant()) return non_template_takes<T>;
         else if constexpr (!takes<command> || requires { requires !is_single && found<T>::value; })
             return takes<T>;
+        else return false;
+    }
+    template <class T>
+    static constexpr bool overload_has_reasons() {
+        if constexpr (has_overload<T>()) return returns_admission<T>;
         else return false;
     }
     /// An overload beside the function for the command is not static, or returns another type.
@@ -213,10 +229,10 @@ struct guard_of : guard<Name, M> {};
 template <class Name, class M, class... Alternative>
 struct guard_of<Name, M, std::variant<Alternative...>> : guard<Name, M, Alternative...> {};
 
-/// Whether the machine lets this command into the log (state_machine.hpp). Throws what the
-/// machine's `admissible` throws.
+/// Whether the machine lets this command into the log (state_machine.hpp): an `admission` if the
+/// machine gives reasons, and otherwise a `bool`. Throws what the machine's `admissible` throws.
 template <class M>
-bool is_admissible(typename M::command const& c) {
+auto is_admissible(typename M::command const& c) {
     using admissible = guard_of<admissible_name, M>;
     constexpr bool is_wrong = admissible::is_single || requires { M::admissible(c); };
     static_assert(admissible::covers_all() || !is_wrong,
@@ -224,10 +240,12 @@ bool is_admissible(typename M::command const& c) {
                   "have such an overload for each alternative");
     if constexpr (!is_wrong || admissible::covers_all())
         admissible_name::warn<M, admissible::fault()>();
+    using answer = std::conditional_t<admissible::has_reasons(), admission, bool>;
     // Only the leader's own node writes stamps (rule: deadlines-fire-through-the-log).
     if constexpr (has_time<typename M::command>)
-        if (c.index() + 1 == stamp_level<typename M::command>) return false;
-    return admissible::ask_for_command(c, true) && admissible::ask_for_alternative(c, true);
+        if (c.index() + 1 == stamp_level<typename M::command>) return answer{false};
+    if (auto whole = admissible::template ask_for_command<answer>(c, true); !whole) return whole;
+    return admissible::template ask_for_alternative<answer>(c, true);
 }
 
 /// Whether the machine has a usable `frees_space`. Warns of one that has a wrong form.

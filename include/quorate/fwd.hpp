@@ -9,6 +9,7 @@ namespace quorate::inline v1 {
 
 enum class errc : unsigned char;
 struct failure;
+class admission;
 
 class reader;
 class writer;

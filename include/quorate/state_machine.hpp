@@ -9,6 +9,7 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/context.hpp>
+#include <quorate/fwd.hpp>
 #include <quorate/machines/check_types.hpp>
 #include <quorate/machines/markers.hpp>
 #include <quorate/machines/result_types.hpp>
@@ -106,7 +107,8 @@ namespace quorate::inline v1 {
 /// must depend on the command alone. If the command is a variant, `admissible` may instead be
 /// overloaded for each alternative; if both forms exist, both must agree. It is asked where a
 /// command is proposed, and by the leader again if it was forwarded, but never for a command that
-/// is in the log. After a "no" the write ends with command_refused.
+/// is in the log. After a "no" the write ends with command_refused. To give the caller a reason,
+/// return an `admission` (admission.hpp) in place of `bool`.
 ///
 /// While disks or a host are full, writes are rejected. A machine may exempt the commands that do
 /// not enlarge its state, such as deletions, by `static bool frees_space(command const&)`, which
@@ -523,6 +525,8 @@ consteval bool check_state_machine() {
     constexpr bool has_admissible = requires { &M::admissible; };
     constexpr bool can_be_asked = requires(typename M::command const& c) {
         { M::admissible(c) } -> std::same_as<bool>;
+    } || requires(typename M::command const& c) {
+        { M::admissible(c) } -> std::same_as<admission>;
     };
     // machines::is_admissible checks that no other alternative lacks an overload.
     static_assert(!has_admissible || can_be_asked || machines::admits_first_alternative<M>(),

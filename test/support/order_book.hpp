@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/admission.hpp>
 #include <quorate/codec.hpp>
 #include <quorate/error_category.hpp>
 #include <string>
@@ -35,7 +36,9 @@ struct order_book {
     using result = std::uint64_t;  ///< its place among all writes, from 1
     using query = std::variant<total, runs_of>;
 
-    static bool admissible(step const& s) { return s.client < clients_max; }
+    static quorate::admission admissible(step const& s) {
+        return s.client < clients_max ? true : quorate::admission::refuse("no such client");
+    }
     result apply(step const& s) {
         auto& own = runs.at(s.client);
         if (!own.empty() && own.back().last + 1 == s.number) ++own.back().last;

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <quorate/admission.hpp>
 #include <quorate/codec.hpp>
 #include <quorate/right.hpp>
 #include <quorate/service/machine/interface.hpp>
@@ -35,10 +36,11 @@ struct tally {
         using enum quorate::right;
         return c.index() == 0 ? none : c.index() == 1 ? admin : program;
     }
-    static bool admissible(command const& c) {
+    static quorate::admission admissible(command const& c) {
         auto const* const a = std::get_if<add>(&c);
         if (a && a->amount == 14) throw std::runtime_error{"fourteen"};
-        return !a || a->amount != 13;
+        if (a && a->amount == 13) return quorate::admission::refuse("\"13\" is\nunlucky");
+        return true;
     }
     result apply(command const& c) {
         auto const* const a = std::get_if<add>(&c);

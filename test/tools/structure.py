@@ -158,7 +158,8 @@ PARTS = {
          # Every file that uses a node compiles this, so it does not know the engine.
          "calls": Layer("driver/calls/ driver/machine/", CALLS),
          "driver": Layer("driver/", f"{CALLS} core driver_steps"),
-         "node": Layer("node.hpp src.hpp node/", f"{NODE} core clocks machines former"),
+         "node": Layer("admission.hpp node.hpp src.hpp node/",
+                       f"{NODE} core clocks machines former"),
          "former": Layer(FORMER, f"{COMMON} core status log_stores snapshot_stores observers "
                                  "node_values node"),
          "threaded_node": Layer("threaded_node.hpp service/process/context_thread.hpp", NODE),

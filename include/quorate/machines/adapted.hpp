@@ -211,7 +211,7 @@ public:
     static constexpr std::size_t batch_max = 1024;
     static constexpr bool loads_in_place = in_place_machine<M>;
 
-    static bool admissible(command const& c) { return machines::is_admissible<M>(c); }
+    static auto admissible(command const& c) { return machines::is_admissible<M>(c); }
     static bool frees_space(command const& c) {
         return machines::marks_freeing_commands<M>() && machines::is_freeing<M>(c);
     }

@@ -451,9 +451,9 @@ public:
     static constexpr std::size_t batch_max = 1;
     static constexpr bool loads_in_place = in_place_machine<M>;
 
-    static bool admissible(command const& c) {
+    static auto admissible(command const& c) {
         auto const* const own = c.own_command();
-        return !own || machines::is_admissible<M>(*own);
+        return own ? machines::is_admissible<M>(*own) : true;
     }
     /// A client can send a deletion only if it can also open a session, and fill the gaps that its
     /// rejected writes have left.

@@ -9,6 +9,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
+#include <quorate/admission.hpp>
 #include <span>
 #include <string>
 #include <variant>
@@ -185,7 +186,9 @@ bool is_known(color c) { return c == color::red; }
 struct lamp : counter {
     using command = std::variant<color, std::int64_t>;
     static bool admissible(color /*any*/) { return true; }
-    static bool admissible(std::int64_t delta) { return delta >= 0; }
+    static admission admissible(std::int64_t delta) {
+        return delta >= 0 ? true : admission::refuse("negative");
+    }
     result apply(command const& /*any*/) { return counter::apply(1); }
 };
 
@@ -203,6 +206,7 @@ BOOST_AUTO_TEST_CASE(the_leader_rejects_what_does_not_decode_or_an_overload_does
     node.async_propose(color::red, good.handler());
     BOOST_REQUIRE(c.until([&] { return refused.calls + unknown.calls + good.calls == 3; }));
     BOOST_TEST(refused.ec == errc::command_refused);
+    BOOST_TEST(message_of(refused.ec) == "negative");
     BOOST_TEST(unknown.ec == errc::command_not_decodable);
     BOOST_TEST((!good.ec && good.value == 1));
     BOOST_TEST(node.status().commit.value == 3u);

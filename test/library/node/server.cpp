@@ -186,7 +186,8 @@ BOOST_AUTO_TEST_CASE(what_is_refused_or_throws_does_not_reach_the_log) {
     BOOST_REQUIRE(eventually([&] { return s.node->status().applied == s.node->seen().at; }));
     auto const end = s.node->status().last_index;
     BOOST_TEST(s.post("commands/add", R"({"amount":"x"})").has(R"("text":"amount: )"));
-    BOOST_TEST(s.post("commands/add", R"({"amount":13})").status == 422);
+    auto const refused = s.post("commands/add", R"({"amount":13})");
+    BOOST_TEST((refused.status == 422 && refused.has(R"("text":"\"13\" is unlucky")")));
     BOOST_TEST(s.post("commands/add", R"({"amount":14})").has("fourteen"));
     BOOST_TEST(s.post("commands/tick", "").status == 403);
     BOOST_TEST(s.post("queries/filler", R"({"size":13})").status == 500);

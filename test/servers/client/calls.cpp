@@ -146,6 +146,7 @@ BOOST_AUTO_TEST_CASE(a_refused_write_does_not_hold_up_the_later_ones) {
     BOOST_TEST(book.async_propose({0, 1}, asio::use_future).get() == 1U);
     auto const why = error_of(std::move(refused));
     BOOST_TEST((why == errc::command_refused));
+    BOOST_TEST(quorate::message_of(why) == "no such client");
 }
 
 BOOST_AUTO_TEST_CASE(other_types_are_refused) {

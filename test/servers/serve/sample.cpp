@@ -5,6 +5,7 @@
 // and a command that only the program itself proposes. doc/serve.md shows parts of it.
 #include <boost/asio/detached.hpp>
 #include <cstdint>
+#include <quorate/admission.hpp>
 #include <quorate/serve_tls.hpp>
 #include <stdexcept>
 #include <string>
@@ -28,9 +29,10 @@ struct tickets {
         if (std::holds_alternative<note_leader>(c)) return quorate::right::program;
         return std::holds_alternative<reopen>(c) ? quorate::right::admin : quorate::right::write;
     }
-    static bool admissible(command const& c) {
+    static quorate::admission admissible(command const& c) {
         auto const* const s = std::get_if<sell>(&c);
-        return !s || s->count != 0;
+        if (s && s->count == 0) return quorate::admission::refuse("count must be at least 1");
+        return true;
     }
 
     result apply(command const& c) {

@@ -264,8 +264,11 @@ struct initiate_propose : initiation<Engine> {
                               map_to<result_map<stored>, stored, Result>, error_code, write_result>;
         auto const id = connect_cancellation<&Engine::cancel>(handler, engine);
         auto op = operation_type::make(std::forward<Handler>(handler), engine->executor(), {});
-        if (!machines::is_admissible<Machine>(command))
-            return complete(op, errc::command_refused, write_result{});
+        if (auto const admitted = machines::is_admissible<Machine>(command); !admitted) {
+            if constexpr (std::same_as<decltype(admitted), admission const>)
+                return complete(op, admitted.error(), write_result{});
+            else return complete(op, errc::command_refused, write_result{});
+        }
         codecs::encoding_buffer buffer;
         encode_value(buffer.out, command);
         // (rule: only-decodable-commands)

@@ -25,7 +25,8 @@ namespace quorate::inline v1::driver {
 ///
 /// An error_code owns nothing, and may outlive the node and all else. So each sentence is kept,
 /// once, as long as the program runs. Behind the first 1024 different ones an error has the message
-/// of its errc again: a program that fails in new ways for ever must not fill the memory.
+/// of its errc again: a program that fails in new ways for ever must not fill the memory. The
+/// reasons for command_refused are counted separately, because they may repeat a user's input.
 inline error_code as_error_code(errc e, std::string_view sentence) {
     struct told {
         told(errc of, std::string_view s) : code{of}, text{codecs::concat({"\"", s, "\""})} {}
@@ -39,6 +40,8 @@ inline error_code as_error_code(errc e, std::string_view sentence) {
     struct table {
         std::mutex guard;
         std::set<told> all;
+        std::size_t refusals = 0;
+        std::size_t others = 0;
     };
     constexpr std::size_t told_max = 1024;
     static table& known = *new table;  // never destroyed: an error may be read when main has ended
@@ -47,7 +50,9 @@ inline error_code as_error_code(errc e, std::string_view sentence) {
     std::lock_guard const lock{known.guard};
     auto at = known.all.find(told{e, sentence});
     if (at == known.all.end()) {
-        if (known.all.size() >= told_max) return make_error_code(e);
+        auto& count = e == errc::command_refused ? known.refusals : known.others;
+        if (count == told_max) return make_error_code(e);
+        ++count;
         at = known.all.emplace(e, sentence).first;
     }
     return {static_cast<int>(e), quorate::error_category(), &at->location};

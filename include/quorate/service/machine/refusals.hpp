@@ -50,6 +50,7 @@ inline failure refusal_of(write_check const& check, right has) {
         case errc::ok: return {};
         case errc::access_denied: return lack_of_right(has, check.needs);
         case errc::command_refused:
+            if (!check.reason.empty()) return {check.error, check.reason};
             return {check.error, "the service rejected this command as invalid: check its values"};
         default:
             return {

@@ -15,6 +15,7 @@
 #include <quorate/service/machine/watch_keys.hpp>
 #include <quorate/service/port/right.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <string>
 #include <string_view>
 
 namespace quorate::inline v1::service {
@@ -37,6 +38,7 @@ struct client_write {
 struct write_check {
     errc error = errc::ok;  ///< command_not_decodable, access_denied or command_refused
     right needs = right::write;
+    std::string reason{};  ///< from the machine's `admissible`, if it gave one
 };
 
 struct machine_result {

@@ -144,7 +144,11 @@ write_check prepare_write(client_write const& w, writer& entry) {
         // (rule: commands-need-their-right)
         if (auto const needs = service::right_for<M>(*own); w.may < needs)
             return {errc::access_denied, needs};
-        if (!machines::is_admissible<M>(*own)) return {errc::command_refused};
+        if (auto const admitted = machines::is_admissible<M>(*own); !admitted) {
+            if constexpr (std::same_as<decltype(admitted), admission const>)
+                return {.error = errc::command_refused, .reason = admitted.reason()};
+            else return {errc::command_refused};
+        }
     }
     if constexpr (served<Machine>::has_sessions) {
         return service::encode_entry(service::wrap_in_session(w, std::move(own)), entry);

@@ -39,6 +39,8 @@ BOOST_AUTO_TEST_CASE(equal_errors_are_equal_as_std_error_code) {
 // process, so ctest runs it in a process of its own.
 BOOST_AUTO_TEST_CASE(the_sentences_are_bounded_and_those_that_are_kept_stay,
                      *boost::unit_test::disabled()) {
+    for (int i = 0; i < 2000; ++i) driver::as_error_code(errc::command_refused, std::to_string(i));
+    BOOST_TEST(message_of(driver::as_error_code(errc::command_refused, "1999")) != "1999");
     auto const first = driver::as_error_code(errc::store_io, "sentence 0");
     for (int i = 1; i < 2000; ++i)
         driver::as_error_code(errc::store_io, "sentence " + std::to_string(i));
