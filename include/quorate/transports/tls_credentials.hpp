@@ -167,6 +167,13 @@ public:
         return {};
     }
 
+    /// The files that `load` reads. Waits for a load in progress.
+    tls_files files() const {
+        if (!shared_) return {};
+        std::lock_guard const lock{shared_->loading};
+        return shared_->files;
+    }
+
     /// What counts now; without a context if nothing was loaded.
     tls_identity now() const {
         if (!shared_) return {};
