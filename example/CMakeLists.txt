@@ -70,9 +70,9 @@ add_subdirectory(notes EXCLUDE_FROM_ALL)
 
 if(TARGET quorate_crypt)
     add_library(kv_engine STATIC kv/engine.cpp)
-    quorate_compile(kv_engine LINK quorate::service ${tls})
+    quorate_compile(kv_engine LINK quorate_node_service ${tls})
     target_compile_definitions(kv_engine PUBLIC QUORATE_SEPARATE_COMPILATION)
-    quorate_program(kv kv/main.cpp LINK kv_engine quorate::service ${tls})
+    quorate_program(kv kv/main.cpp LINK kv_engine quorate_node_service ${tls})
     quorate_program(kv_ctl kv_ctl LINK quoratectl_common ${tls})
     # Most of the work of a key-value server is small allocations. Redis uses this allocator, too.
     find_library(QUORATE_JEMALLOC NAMES jemalloc libjemalloc.so.2)
@@ -81,7 +81,7 @@ if(TARGET quorate_crypt)
     endif()
     if(QUORATE_ROCKSDB)  # the same server, with its values in RocksDB
         quorate_program(kv_rocksdb kv/main.cpp
-            LINK kv_engine quorate::service ${tls} quorate_rocksdb)
+            LINK kv_engine quorate_node_service ${tls} quorate_rocksdb)
     endif()
 else()
     message(STATUS "kv and kv_ctl are not built: they need libxcrypt")

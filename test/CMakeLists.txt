@@ -126,6 +126,8 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
 
     quorate_program(serve_sample servers/serve/sample.cpp WITHOUT_BASE LINK quorate::serve_tls)
     quorate_check(serve 300 "${here}/servers/serve/run" <serve_sample> <quoratectl> <stock>)
+    quorate_check(no_host_code 60 "${here}/compile/no_host_code.py" <shard_server> <stock>
+        <quorate_witness>)
     quorate_check(serve_importing 300 "${here}/servers/serve/importing.py" <serve_sample>)
     quorate_check(faults 300 "${here}/servers/faults/run" <stock> <quoratectl>)
     quorate_check(outbox 300 LONG "${here}/servers/serve/outbox.py" <outbox>)

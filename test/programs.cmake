@@ -28,7 +28,10 @@ if(QUORATE_CRYPT AND QUORATE_CRYPT_INCLUDE_DIR)
     target_include_directories(quorate_crypt SYSTEM INTERFACE "${QUORATE_CRYPT_INCLUDE_DIR}")
 endif()
 set(tls OpenSSL::SSL $<TARGET_NAME_IF_EXISTS:quorate_crypt>)
-set(json $<LINK_ONLY:quorate::service>)  # only for its copy of Boost.JSON
+add_library(quorate_json STATIC EXCLUDE_FROM_ALL $<TARGET_OBJECTS:quorate_boost_json>)
+set(json quorate_json)
+# quorate::service without the routes of hosts, which the demo would compile for nothing.
+quorate_add_library(node_service STATIC OBJECTS node_ports boost_json SEPARATE SERVICE)
 
 # --- flags ----------------------------------------------------------------------------------------
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -126,9 +129,11 @@ function(quorate_program name)
     quorate_compile(${name} ${ARGN})
 endfunction()
 
-foreach(part compiled hosted catalog client service serve serve_tls serve_groups serve_groups_tls)
+foreach(part compiled hosted catalog client node_ports service serve serve_tls serve_groups
+        serve_groups_tls)
     quorate_compile(quorate_${part})
 endforeach()
+target_link_libraries(quorate_boost_json PRIVATE quorate_flags)  # the base links it
 
 # The simulated engines. With a sanitizer, optimizing them costs more time than it saves.
 set(simulating OPTIMIZED)

@@ -21,6 +21,11 @@
 #include <quorate/service/admin/metrics_port.hpp>
 #endif
 
+// The routes of hosts, which `quorate::serve` does not compile.
+#if !defined(QUORATE_SEPARATE_SERVICE) || defined(QUORATE_SEPARATE_SERVE)
+#include <quorate/service/admin/host_desk.hpp>
+#endif
+
 namespace quorate::inline v1 {
 
 /// An HTTP port through which operators and `quoratectl` see and change a node's cluster: status,

@@ -31,6 +31,12 @@
 // The port itself. A program may compile it in one file (service/src.hpp).
 #ifndef QUORATE_SEPARATE_SERVICE
 #include <quorate/service/machine/machine_service.hpp>
+#include <quorate/service/machine/open_server.hpp>
+#endif
+
+// The routes of hosts, which `quorate::serve` does not compile.
+#if !defined(QUORATE_SEPARATE_SERVICE) || defined(QUORATE_SEPARATE_SERVE)
+#include <quorate/service/machine/host_port.hpp>
 #endif
 
 namespace quorate::inline v1 {

@@ -79,13 +79,14 @@ if(TARGET quorate::compiled)
     return()
 endif()
 
-# Adds the static library quorate::NAME, with one source file for each header. The library and its
-# users are compiled with QUORATE_SEPARATE_X for each X of SEPARATE.
-function(quorate_add_compiled_part name)
-    cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "HEADERS;SEPARATE;LINK")
-    add_library(quorate_${name} STATIC EXCLUDE_FROM_ALL)
-    add_library(quorate::${name} ALIAS quorate_${name})
-    set_property(GLOBAL APPEND PROPERTY QUORATE_COMPILED_PARTS ${name})
+# Adds the library quorate_NAME, with one source file for each header, and the files of the object
+# libraries OBJECTS. It and its users are compiled with QUORATE_SEPARATE_X for each X of SEPARATE.
+function(quorate_add_library name type)
+    cmake_parse_arguments(PARSE_ARGV 2 arg "" "" "HEADERS;OBJECTS;SEPARATE;LINK")
+    add_library(quorate_${name} ${type} EXCLUDE_FROM_ALL)
+    foreach(objects IN LISTS arg_OBJECTS)
+        target_sources(quorate_${name} PRIVATE $<TARGET_OBJECTS:quorate_${objects}>)
+    endforeach()
     foreach(header IN LISTS arg_HEADERS)
         string(REGEX REPLACE "\\.hpp$" ".cpp" source "${header}")
         string(REPLACE "/" "-" source "${source}")
@@ -102,6 +103,13 @@ function(quorate_add_compiled_part name)
     endif()
 endfunction()
 
+# The same for a static library that users link as quorate::NAME.
+function(quorate_add_compiled_part name)
+    quorate_add_library(${name} STATIC ${ARGN})
+    add_library(quorate::${name} ALIAS quorate_${name})
+    set_property(GLOBAL APPEND PROPERTY QUORATE_COMPILED_PARTS ${name})
+endfunction()
+
 # The engines of a node and of a host with the default policies, and the client.
 quorate_add_compiled_part(compiled HEADERS quorate/src.hpp SEPARATE COMPILATION)
 quorate_add_compiled_part(hosted HEADERS quorate/host_src.hpp SEPARATE COMPILATION HOST)
@@ -110,18 +118,22 @@ quorate_add_compiled_part(catalog HEADERS quorate/catalog_src.hpp SEPARATE CATAL
 quorate_add_compiled_part(client HEADERS quorate/client_src.hpp SEPARATE CLIENT)
 
 # The ports of server and admin_server, for any policies. Boost.JSON is an archive member of its
-# own, so the linker leaves it out if the program brings its own.
-quorate_add_compiled_part(service HEADERS quorate/service/src.hpp boost/json/src.hpp
-    SEPARATE SERVICE)
-target_compile_definitions(quorate_service PRIVATE
-    QUORATE_SEPARATE_COMPILATION BOOST_JSON_NO_LIB BOOST_CONTAINER_NO_LIB)
+# own, so the linker leaves it out if the program brings its own. Three parts share these objects;
+# a static library in their place would have to be in the export set of a parent project.
+quorate_add_library(boost_json OBJECT HEADERS boost/json/src.hpp)
+quorate_add_library(node_ports OBJECT HEADERS quorate/service/node_ports_src.hpp SEPARATE SERVICE)
+quorate_add_compiled_part(service HEADERS quorate/service/host_ports_src.hpp
+    OBJECTS node_ports boost_json SEPARATE SERVICE)
+set_property(TARGET quorate_boost_json quorate_node_ports quorate_service APPEND PROPERTY
+    COMPILE_DEFINITIONS QUORATE_SEPARATE_COMPILATION BOOST_JSON_NO_LIB BOOST_CONTAINER_NO_LIB)
 
 # All of serve<M> and of serve<M, with_tls> that does not depend on M. A program that links
 # quorate::serve_tls also calls find_package(OpenSSL).
 quorate_add_compiled_part(serve HEADERS quorate/service/serve_src.hpp
-    SEPARATE SERVE COMPILATION LINK quorate::service)
+    OBJECTS node_ports boost_json SEPARATE SERVE SERVICE COMPILATION)
 quorate_add_compiled_part(serve_tls HEADERS quorate/service/serve_tls_src.hpp
-    SEPARATE SERVE COMPILATION LINK quorate::service $<TARGET_NAME_IF_EXISTS:OpenSSL::SSL>)
+    OBJECTS node_ports boost_json SEPARATE SERVE SERVICE COMPILATION
+    LINK $<TARGET_NAME_IF_EXISTS:OpenSSL::SSL>)
 
 # The same for serve_groups, with its host and its catalog.
 quorate_add_compiled_part(serve_groups HEADERS quorate/service/groups/src.hpp

@@ -21,12 +21,15 @@
 #include <quorate/service/machine/routes.hpp>
 #include <string>
 #include <string_view>
+#include <support/port_routes.hpp>
 #include <vector>
 
 namespace fuzz_http {
 
 using namespace quorate::service;
 using fuzz::require;
+using quorate_test::admin_routes_of;
+using quorate_test::find_machine_route;
 
 constexpr machine_operation operations[] = {{"add"}, {"left"}};
 constexpr machine_operations machine{"stock", operations, operations, true};
@@ -53,28 +56,28 @@ void read_host_request(http_request const& r) {
 }
 
 void execute(http_request const& r, bool has_access_file) {
-    auto const route = route_of(r.head, is_for_host(r.head));
+    auto const* const row = admin_routes_of(is_for_host(r.head)).match(r.head).row;
     require(r.body.size() == r.head.content_length && r.body.size() <= http_limits{}.body_bytes_max,
             "a body has another size than its head says, or exceeds the limit");
     require(r.head.count("Transfer-Encoding") == 0 ||
                 (same_word(r.head.field("Transfer-Encoding"), "chunked") &&
                  r.head.count("Content-Length") == 0),
             "a body with an ambiguous length was admitted");
-    require(!has_access_file || route.needs == right::none || r.caller == "ada",
+    require(!has_access_file || (row && row->needs == right::none) || r.caller == "ada",
             "a stranger was admitted");
     if (auto const range = parse_range(r.head.field("Range"), 1000))
         require(range->begin <= range->end && range->end <= 1000, "a range exceeds the file");
-    if (auto const own = machine_route_of(r.head.path, machine)) {
+    if (auto const own = find_machine_route(r.head.path, machine)) {
         require(r.head.count("Origin") == 0 || own->is == machine_route::kind::openapi,
                 "a web page can use the state machine");
         request_parameters p;
         if (auto const bad = read_parameters(r.head, *own, p)) check_json(rejection(400, bad));
     }
     if (is_for_host(r.head)) read_host_request(r);
-    if (!route.is_post) return;
+    if (!row || !row->is_post()) return;
     require(r.head.method == "POST" && r.head.count("Origin") == 0, "a web page can make a change");
     cluster_request request;
-    if (auto const bad = read_cluster_request(route.verb, r.body, request))
+    if (auto const bad = read_cluster_request(*row, r.body, request))
         check_json(rejection(400, bad));
 }
 
@@ -83,10 +86,9 @@ template <class NextSize>
 std::vector<std::string> serve(std::string_view stream, access_list const* access,
                                NextSize next_size) {
     auto const judge = [&](http_head const& head) {
-        auto const own = machine_route_of(head.path, machine);
-        auto verdict = own ? judge_machine_request(head, *own, machine, {}, {access})
-                           : judge_admin_request(route_of(head, is_for_host(head)), head, {},
-                                                 {access}, {}, is_for_host(head));
+        auto const own = find_machine_route(head.path, machine);
+        auto verdict = own ? quorate_test::judge_for_machine(head, machine, {access})
+                           : admin_routes_of(is_for_host(head)).judge(head, {}, {access});
         if (verdict.answer) check_json(*verdict.answer);
         return verdict;
     };

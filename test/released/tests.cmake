@@ -26,6 +26,8 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     quorate_check(released_comparison 60 "${here}/released/surface/facts_test.py")
     quorate_check(released_surface 600 "${here}/released/surface/check.py" <stock> <stock_tls>
         <locks> <shard_server> <quorate_witness> <quoratectl> <inspect>)
+    quorate_check(released_routes 600 "${here}/released/routes.py"
+        <stock> <quorate_witness> <shard_server>)
     quorate_check(released_surface_kv 300 "${here}/released/surface/check.py"
         <kv> <kv_ctl> <kv_client>)
     quorate_check(released_surface_others 60 LONG "${here}/released/surface/check.py"

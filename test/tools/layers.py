@@ -20,6 +20,7 @@ from structure import LAYERS, TABLE, Ban, exempt_from, header_layers
 
 HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/journal.hpp", "quorate/core/",
                "log_stores/wal.hpp", "transports/tcp.hpp")
+HOST_ROUTES = ("admin/host_", "admin/catalog_", "admin/group_re", "observers/host_metrics.hpp")
 NOT_FOR_CLIENTS = ("quorate/node.hpp", "/engine.hpp", "core/raft.hpp", "quorate/log_stores/",
                    "quorate/service/http/", "boost/beast", "boost/json", "openssl/")
 # What headers must not include, not even indirectly. Each rule has: the headers or their folders,
@@ -46,6 +47,9 @@ UNREACHABLE = [
     ("server.hpp", ("COMPILATION", "HOST", "HOST_SERVER", "SERVICE"),
      ("admin/cluster_", "admin/make_", "quorate/analysis/"),
      "operators' requests are compiled elsewhere"),
+    ("serve.hpp", (), HOST_ROUTES, "a plain service has no routes of hosts"),
+    ("service/serve_src.hpp service/node_ports_src.hpp", ("COMPILATION", "SERVICE", "SERVE"),
+     HOST_ROUTES, "a plain service has no routes of hosts"),
     ("json.hpp", ("SERVICE",), ("boost/asio", "boost/beast", "boost/json"),
      "the parser is compiled elsewhere"),
     ("client.hpp", (), NOT_FOR_CLIENTS, "a client needs no node, server or OpenSSL"),

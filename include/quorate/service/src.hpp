@@ -6,27 +6,7 @@
 /// The HTTP ports, their routes, the JSON mapping and a server's autopilot, for a program that
 /// compiles them once: it includes this header in one file, and defines QUORATE_SEPARATE_SERVICE in
 /// all. The CMake target `quorate::service` does that (doc/admin.md).
-#include <quorate/service/admin/admin_service.hpp>
-#include <quorate/service/admin/metrics_port.hpp>
-#include <quorate/service/json/mapping.hpp>
-#include <quorate/service/machine/machine_service.hpp>
-#include <quorate/service/process/start_autopilot.hpp>
-
-namespace quorate::inline v1::service {
-
-template failure open_admin_port<void>(node_handle, admin_options, opened_port&);
-template failure open_admin_port<void>(host_handle, admin_options, opened_port&);
-template failure open_server_port<void>(node_handle, served_nodes, machine_table const&,
-                                        server_options, opened_port&);
-template failure open_server_port<void>(host_handle, served_nodes, machine_table const&,
-                                        server_options, opened_port&);
-template failure open_metrics_port<void>(boost::asio::any_io_executor const&, std::string const&,
-                                         std::string const&, monitor_answers, opened_port&);
-template failure read_json<void>(std::string_view, json_type const&, void*, json_limits const&);
-template std::string write_json<void>(json_type const&, void const*, json_integers);
-template std::string write_json_schema<void>(json_type const&, json_schema_for);
-template void start_autopilot<void>(piloting::node_link, autopilot_options);
-
-}  // namespace quorate::inline v1::service
+#include <quorate/service/host_ports_src.hpp>
+#include <quorate/service/node_ports_src.hpp>
 
 #endif

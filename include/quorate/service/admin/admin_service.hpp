@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_ADMIN_ADMIN_SERVICE_HPP
 
 #include <boost/asio/post.hpp>
+#include <boost/assert.hpp>
 #include <chrono>
 #include <functional>
 #include <memory>
@@ -11,12 +12,9 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/service/admin/catalog_port.hpp>
 #include <quorate/service/admin/desk.hpp>
 #include <quorate/service/admin/download_desk.hpp>
-#include <quorate/service/admin/host_desk.hpp>
-#include <quorate/service/admin/node_desk.hpp>
-#include <quorate/service/admin/openapi.hpp>
+#include <quorate/service/admin/node_routes.hpp>
 #include <quorate/service/admin/options.hpp>
 #include <quorate/service/admin/port_owner.hpp>
 #include <quorate/service/admin/ports.hpp>
@@ -29,40 +27,25 @@
 #include <quorate/service/port/exposure.hpp>
 #include <quorate/service/process/planned_stop.hpp>
 #include <string>
-#include <string_view>
 #include <utility>
 #include <vector>
 
 namespace quorate::inline v1::service {
 
-/// Routes that share a port with the operator's. The functions run on the port's strand.
-struct more_routes {
-    std::string_view list;  ///< see `no_such_route`
-    /// Nothing if the path is not one of these routes. Otherwise the verdict has a handler.
-    std::function<std::optional<http_verdict>(http_head const&, http_client const&,
-                                              http_policy const&)>
-        judge;
-    std::function<void()> start;
-    std::function<void()> finish;  ///< answers the requests that would wait without a limit
-    std::function<void()> close;
-    std::shared_ptr<client_memory> memory;
-    std::shared_ptr<port_meter> meter{};
-};
-
-/// The operator's port of a node or a host. It listens, checks rights, and hands each request to
-/// the desk that executes its route. It runs on the port's strand, except where noted.
+/// The port of a node or a host. It listens, checks rights, and hands each request to the handler
+/// of its route. It runs on the port's strand, except where noted.
 class admin_service : public std::enable_shared_from_this<admin_service> {
 public:
-    admin_service(port_owner owner, admin_options options)
-        : owner_{std::move(owner)},
-          options_{std::move(options)},
-          id_{owner_.host ? owner_.host->status().id : owner_.node.value().status().id} {}
+    admin_service(owner_pointer owner, admin_options options)
+        : context_{std::move(owner), std::move(options)} {}
 
-    /// Reads the files and listens. Called once, before anything runs on the strand.
-    failure open(std::optional<more_routes> more = {}) {
-        more_ = std::move(more);
-        if (options_.catalog && !is_host())
-            return {errc::option_invalid, "catalog: only the server of a host takes this option"};
+    /// Adds the operator's routes, reads the files and listens. Called once, before anything runs
+    /// on the strand. Only a port for clients has `memory` and `meter`.
+    failure open(port_setup const& setup, std::shared_ptr<client_memory> const& memory = {},
+                 std::shared_ptr<port_meter> const& meter = {}) {
+        if (auto bad = setup.add_routes(context_)) return bad;
+        context_.routes.sets.push_back({node_routes});
+        context_.routes.sets.push_back(backup_route_set(context_));
         auto& listen = options_.listen;
         if (parse_integer(listen)) listen.insert(0, "127.0.0.1:");
         endpoints found;
@@ -82,20 +65,18 @@ public:
             http_service{
                 [self = shared_from_this()](auto const&... all) { return self->judge(all...); },
                 [this](auto&&... all) { run(std::forward<decltype(all)>(all)...); },
-                options_.limits, http_style::persistent, options_.tls,
-                more_ ? more_->memory : nullptr, options_.unknown_status,
-                more_ ? more_->meter : nullptr});
-        if (auto bad = port->listen(found, listen, more_ ? "clients" : "operators")) return bad;
+                options_.limits, http_style::persistent, options_.tls, memory,
+                options_.unknown_status, meter});
+        if (auto bad = port->listen(found, listen, memory ? "clients" : "operators")) return bad;
         port_ = port;
         address_ = port->address();
         boost::asio::post(strand_, [self = shared_from_this(), port] { self->start(*port); });
         return {};
     }
     port_executor const& strand() const { return strand_; }
-    std::shared_ptr<program_hooks> const& hooks() const { return hooks_; }
+    /// Route sets may be added before `open`.
+    port_context& context() { return context_; }
     std::shared_ptr<drain_progress> const& drain() const { return drain_; }
-    /// Null without `admin_options::catalog`.
-    std::shared_ptr<catalog_port const> const& catalog() const { return catalog_; }
     /// Precondition: `open` has succeeded.
     opened_port controls() {
         auto const self = shared_from_this();
@@ -114,19 +95,6 @@ public:
     }
 
 private:
-    bool is_host() const { return owner_.host.has_value(); }
-    std::shared_ptr<catalog_port const> open_catalog() const {
-        if (!options_.catalog || !owner_.host) return nullptr;
-        return std::make_shared<catalog_port>(options_.catalog->open(
-            {strand_, *owner_.host, options_.hints.program, bool{options_.tls},
-             !options_.access.empty(), options_.trust_network}));
-    }
-    admin_route route_for(http_head const& head) const {
-        auto route = route_of(head, is_host());
-        return catalog_ && route.is == admin_route::kind::catalog ? catalog_->route_of(head.path)
-                                                                  : route;
-    }
-
     /// From any thread. The program's functions and numbers are not used after this returns.
     void close() {
         hooks_->revoke();
@@ -157,7 +125,7 @@ private:
         auto const now = std::chrono::steady_clock::now();
         s.drain_->enter(stage, now);
         port->begin_stop();
-        if (s.more_ && s.drain_->is_draining()) s.more_->finish();
+        if (s.drain_->is_draining()) s.context_.routes.notify(&route_set::drain);
         done(s.drain_->is_complete(port->owes_answers(), now));
     }
     /// From any thread. The signals are caught when this returns.
@@ -195,11 +163,12 @@ private:
     }
     void start(http_port& port) {
         port.start();
-        if (more_) more_->start();
+        context_.routes.notify(&route_set::start);
         if (options_.outlive_node) return;
-        stop_waiting_ = owner_.when_stopped(on_strand<>(*this, [](admin_service& s) {
-            if (s.more_ || s.host_) s.finish([] {});
-            else s.close_port();
+        stop_waiting_ = context_.owner->when_stopped(on_strand<>(*this, [](admin_service& s) {
+            for (auto const& set : s.context_.routes.sets)
+                if (set.finish) return s.finish([] {});
+            s.close_port();
         }));
     }
     void finish(callback<> const& done) {
@@ -207,8 +176,7 @@ private:
         if (!port) return done();
         finished_.push_back(done);
         if (finished_.size() > 1) return;
-        if (more_) more_->finish();
-        if (host_) host_->finish();
+        context_.routes.notify(&route_set::finish);
         auto last_answers = [self = shared_from_this(), port] {
             port->finish([self] {
                 self->close_port();
@@ -222,9 +190,7 @@ private:
     void close_port() {
         if (planned_stop_) planned_stop_->cancel();
         if (auto const port = std::exchange(port_, {}).lock()) port->close();
-        if (more_) more_->close();
-        if (host_) host_->close();
-        downloads_->close();
+        context_.routes.notify(&route_set::close);
         if (stop_waiting_) stop_waiting_();  // the wait counts as work of the context
     }
 
@@ -235,62 +201,33 @@ private:
         if (!access_ &&
             !(head.authority.empty() && is_own_host(head.field("Host"), policy.hosts))) {
             hosts = options_.hosts;
-            for (auto const& own : own_addresses())
+            auto addresses = context_.owner->status().addresses;
+            addresses.push_back(options_.listen);
+            addresses.push_back(options_.advertise);
+            for (auto const& own : addresses)
                 if (auto parts = parse_strict_address(own)) hosts.push_back(std::move(parts->host));
             policy.hosts = hosts;
         }
-        if (more_)
-            if (auto verdict = more_->judge(head, client, policy)) return std::move(*verdict);
-        return judge_admin_request(route_for(head), head, client, policy, more_ ? more_->list : "",
-                                   is_host());
-    }
-    std::vector<std::string> own_addresses() const {
-        if (owner_.host)
-            return {options_.listen, options_.advertise, owner_.host->status().address};
-        auto const status = owner_.node.value().status();
-        std::vector<std::string> all{options_.listen, options_.advertise, status.address};
-        for (auto const& m : status.members)
-            if (m.who.id == status.id) all.push_back(m.address);
-        return all;
+        return context_.routes.judge(head, client, policy);
     }
 
     void run(http_request const& r, http_client const& client, http_responder const& respond) {
         // This follows the body, so that the connection is not reset before the client has read it.
         if (r.head.count(server_field) != 0 &&
-            r.head.field(server_field) != std::to_string(id_.value))
-            return respond(misdirected_response(id_));
-        if (r.handler) return r.handler(r, respond);
-        auto const route = route_for(r.head);
-        if (route.is_post && drain_->is_draining()) return respond(rejection(503, shutting_down()));
-        admin_call const call{
-            route, r, client, respond, hooks_, bool{options_.tls}, drain_->has_begun()};
-        if (catalog_ && catalog_->run(call)) return;
-        if (route.is == admin_route::kind::openapi)
-            return respond(
-                {200, "application/json", admin_openapi::text(is_host(), bool{access_})});
-        if (host_ && host_->run(call)) return;
-        auto const node = owner_.find(route.group);
-        if (!node) return respond(missing_group_response(owner_.why_missing(route.group)));
-        if (route.is == admin_route::kind::take_backup) return downloads_->take(call);
-        if (route.is == admin_route::kind::fetch_backup) return downloads_->send(call);
-        nodes_->run(*node, call);
+            r.head.field(server_field) != std::to_string(context_.id.value))
+            return respond(misdirected_response(context_.id));
+        auto const route = context_.routes.match(r.head);
+        BOOST_ASSERT(route.row);  // `judge` has admitted the request
+        // Operators can still watch a port that drains.
+        if (drain_->is_draining() && (route.set->drain || r.head.method == "POST"))
+            return respond(rejection(503, shutting_down()));
+        route.row->run({context_, route, r, client, respond, drain_->has_begun()});
     }
 
-    /// Shares the node's engine, which owns the context of a `threaded_node`. It comes first, so
-    /// that the strand and the timers are destroyed before that context.
-    port_owner owner_;
-    admin_options options_;
-    node_id id_;
-    port_executor strand_{owner_.executor};
-    std::shared_ptr<program_hooks> hooks_ = std::make_shared<program_hooks>(
-        (is_host() ? "host " : "node ") + std::to_string(id_.value), options_);
-    std::shared_ptr<node_desk> nodes_ = std::make_shared<node_desk>(strand_);
-    std::shared_ptr<download_desk> downloads_ =
-        std::make_shared<download_desk>(strand_, hooks_, owner_);
-    std::shared_ptr<catalog_port const> catalog_ = open_catalog();
-    std::shared_ptr<host_desk> host_ =
-        owner_.host ? std::make_shared<host_desk>(*owner_.host, nodes_, catalog_) : nullptr;
-    std::optional<more_routes> more_;
+    port_context context_;  ///< comes first, for the reason given at its `owner`
+    admin_options& options_ = context_.options;
+    port_executor const& strand_ = context_.strand;
+    std::shared_ptr<program_hooks> const& hooks_ = context_.hooks;
     std::vector<callback<>> finished_;   ///< who waits for the last answers to be sent
     std::optional<access_list> access_;  ///< empty if there is no access file
     std::weak_ptr<http_port> port_;      ///< it owns this object
@@ -301,19 +238,16 @@ private:
     std::shared_ptr<planned_stop> planned_stop_;  ///< null unless `stop_on_signal` was called
 };
 
-inline failure open_alone(port_owner owner, admin_options options, opened_port& out) {
-    auto const service = std::make_shared<admin_service>(std::move(owner), std::move(options));
-    if (auto bad = service->open()) return bad;
+template <class>
+failure open_admin_port(port_setup const& setup, admin_options options, opened_port& out) {
+    auto const service = std::make_shared<admin_service>(setup.owner, std::move(options));
+    if (auto bad = service->open(setup)) return bad;
     out = service->controls();
     return {};
 }
-template <class>
-failure open_admin_port(node_handle node, admin_options options, opened_port& out) {
-    return open_alone(std::move(node), std::move(options), out);
-}
-template <class>
-failure open_admin_port(host_handle host, admin_options options, opened_port& out) {
-    return open_alone(std::move(host), std::move(options), out);
+template <class Unused>
+failure open_admin_port(node_handle const& node, admin_options options, opened_port& out) {
+    return open_admin_port<Unused>(setup_of(node), std::move(options), out);
 }
 
 }  // namespace quorate::inline v1::service

@@ -41,10 +41,12 @@ struct backup_chunk {
 /// destroyed with this object, which must be destroyed before the execution context.
 class backup_desk {
 public:
-    backup_desk(port_owner source, boost::asio::any_io_executor const& executor)
+    backup_desk(owner_pointer source, boost::asio::any_io_executor const& executor)
         : source_{std::move(source)}, timer_{executor} {
         inbox_->desk = this;
     }
+    backup_desk(node_handle const& node, boost::asio::any_io_executor const& executor)
+        : backup_desk{owner_of(node), executor} {}
     backup_desk(backup_desk const&) = delete;
     backup_desk& operator=(backup_desk const&) = delete;
     ~backup_desk() { detach(); }
@@ -135,15 +137,14 @@ private:
     }
     /// Until the disk is full.
     std::uint64_t spare_bytes() const {
-        auto const disk =
-            source_.host ? source_.host->status().disk : source_.node.value().status().disk;
+        auto const disk = source_->status().disk;
         if (disk == disk_status{}) return ~std::uint64_t{0};
         return disk_level::full <= disk.level ? 0 : disk.available_bytes - disk.needed_bytes;
     }
     void take(group_id group) {
-        auto const node = source_.find(group);
-        if (!node) return taken(group, source_.why_missing(group).code, {});
-        node->take_backup([to = inbox_, group](error_code ec, open_backup from) {
+        node_handle node;
+        if (auto const bad = source_->find(group, node)) return taken(group, bad.code, {});
+        node.take_backup([to = inbox_, group](error_code ec, open_backup from) {
             deliver(to, [group, ec, from = std::move(from)](backup_desk& desk) {
                 desk.taken(group, ec, from);
             });
@@ -174,7 +175,7 @@ private:
 
     /// One chunk is read at a time, so backups occupy at most one thread of the disk.
     void read_next() {
-        source_.run_blocking([to = inbox_, b = reads_.front().backup, n = reads_.front().number] {
+        source_->run_blocking([to = inbox_, b = reads_.front().backup, n = reads_.front().number] {
             snapshot_chunk c;
             auto why = b->from.read(n, c);
             backup_chunk copy{c.checksum, {}};
@@ -192,15 +193,15 @@ private:
         // The file was intact when it was opened. Taking a backup reads the node's snapshot again,
         // so the node finds the damage and makes a new snapshot before the next client asks.
         if (why && why.code != errc::store_shortage && held_.remove(read.backup))
-            if (auto const node = source_.find(read.backup->group))
-                node->take_backup([](error_code, open_backup const&) {});
+            if (node_handle node; !source_->find(read.backup->group, node))
+                node.take_backup([](error_code, open_backup const&) {});
         // The backups of other groups may be waiting for this one's space.
         auto const group = read.backup->group;
         held_.close_fetched(takers_.size() == takers_.count(group) ? group : group_id{});
         read.done(why, std::move(chunk));
     }
 
-    port_owner source_;
+    owner_pointer source_;
     boost::asio::steady_timer timer_;
     inbox_pointer inbox_ = std::make_shared<inbox>();
     held_backups held_;

@@ -15,26 +15,16 @@
 /// no catalog.
 namespace quorate::inline v1::service {
 
-/// A request for a group that this host lacks.
-struct misplaced_request {
-    group_id group;
-    http_head const& head;
-    bool is_local_client;
-    bool is_for_machine;  ///< otherwise it is an operator's
-};
-
 /// The functions run on the port's strand.
 struct catalog_port {
-    /// For a route of the kind `catalog`: what it needs, or else the kind `unknown`.
-    std::function<admin_route(std::string const& path)> route_of;
-    /// False if the request is none of the catalog's business.
-    std::function<bool(admin_call const&)> run;
-    /// Answers with a host that has the group. False if it will not answer.
-    std::function<bool(misplaced_request const&, http_responder const&)> refer;
+    route_set routes;  ///< keeps the object of these functions alive
+    /// They replace the host's handlers while `phase` is not null.
+    callback<route_call const&> create;
+    callback<route_call const&> destroy;
+    decltype(port_context::refer) refer;
     std::function<payloads::text()> phase;  ///< null while the host works without a catalog
     std::function<void(observers::exposition&)> put_metrics;
     std::function<http_response(host_status const&, bool is_local_client)> page;
-    std::function<void()> finish;  ///< ends all waits
     /// Asks the other members of this host's replica whether their group has a leader.
     std::function<void(group_id, callback<bool>)> find_leader;
 };
@@ -45,7 +35,6 @@ struct catalog_port_options {
     host_handle host;
     std::string program;
     bool has_tls = false;
-    bool has_access_file = false;
     bool trusts_network = false;
 };
 

@@ -55,10 +55,6 @@ inline constexpr cluster_verb membership_verbs[] = {
     cluster_verb::promote, cluster_verb::demote,   cluster_verb::system,
     cluster_verb::address, cluster_verb::priority, cluster_verb::upgrade};
 
-/// The changes that a single node has in addition to `membership_verbs`.
-inline constexpr cluster_verb autopilot_verbs[] = {cluster_verb::zone, cluster_verb::spare,
-                                                   cluster_verb::pause, cluster_verb::resume};
-
 inline bool changes_membership(cluster_verb verb) {
     return verb != cluster_verb::members && verb != cluster_verb::transfer &&
            verb != cluster_verb::autopilot;

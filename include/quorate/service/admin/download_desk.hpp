@@ -3,14 +3,12 @@
 #ifndef QUORATE_SERVICE_ADMIN_DOWNLOAD_DESK_HPP
 #define QUORATE_SERVICE_ADMIN_DOWNLOAD_DESK_HPP
 
-#include <boost/asio/steady_timer.hpp>
 #include <memory>
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/service/admin/backup_desk.hpp>
 #include <quorate/service/admin/backup_download.hpp>
 #include <quorate/service/admin/desk.hpp>
-#include <quorate/service/admin/log_digest.hpp>
 #include <quorate/service/admin/request_json.hpp>
 #include <string>
 #include <utility>
@@ -19,29 +17,30 @@ namespace quorate::inline v1::service {
 
 /// Executes the routes of backups, for a single node or for all replicas of a host. It runs on the
 /// port's strand.
-class download_desk : public std::enable_shared_from_this<download_desk> {
+class download_desk {
 public:
-    download_desk(port_executor const& strand, std::shared_ptr<program_hooks> hooks,
-                  port_owner source)
-        : hooks_{std::move(hooks)}, backups_{std::move(source), strand}, timer_{strand} {}
+    explicit download_desk(port_context const& port)
+        : port_{port}, backups_{port.owner, port.strand} {}
 
-    void take(admin_call const& call) {
+    void take(route_call const& call) {
+        if (node_handle node; !call.find_node(node)) return;
         payloads::request asked;
-        if (auto bad = read_request(call.request.body, backup_fields(), asked))
+        if (auto bad = read_request(call.request.body, call.route.row->fields, asked))
             return call.respond(rejection(400, bad));
         // `backups_` is a member, and drops its callbacks when the port closes.
         auto opened = [this, caller = caller_text(call.request, call.client),
                        subject = call.subject("backup "), prefix = route_prefix(call.route.group),
                        respond = call.respond](failure const& bad, backup_pointer const& b) {
-            if (!bad) log(b->group, caller, subject + b->name);
+            if (!bad) log(caller, subject + b->name);
             respond(bad ? storage_rejection(bad) : backup_response(*b, prefix));
         };
-        backups_.open(asked.resume.value_or(""), std::move(opened), call.route.hosted_group);
+        backups_.open(asked.resume.value_or(""), std::move(opened), call.group_key());
     }
 
-    void send(admin_call const& call) {
-        auto const& name = call.route.backup;
-        auto const b = backups_.find(name, call.route.hosted_group);
+    void send(route_call const& call) {
+        if (node_handle node; !call.find_node(node)) return;
+        std::string const name{call.route.name};
+        auto const b = backups_.find(name, call.group_key());
         if (!b)
             return call.respond(rejection(
                 404, {errc::store_not_found, "this server has no backup " + in_quotes(name) +
@@ -55,7 +54,7 @@ public:
         auto const d = std::make_shared<download>(download{name, b->group, backup_image{b->from}});
         auto response = download_response(call.request.head, *b, d->image.size(), d->left);
         if (response.source_size == 0) return call.respond(std::move(response));
-        log(b->group, caller_text(call.request, call.client),
+        log(caller_text(call.request, call.client),
             call.subject("download " + name + " from byte " + std::to_string(d->left.begin)));
         backups_.note_download(*b);
         d->share = b->downloads;
@@ -65,11 +64,7 @@ public:
     }
 
     /// No function may be called afterwards.
-    void close() {
-        backups_.close();
-        timer_.cancel();
-        end_period();
-    }
+    void close() { backups_.close(); }
 
 private:
     struct download {
@@ -96,25 +91,32 @@ private:
         backups_.read(held, *number, give);
     }
 
-    /// Only a host, whose backups have a group, shortens its log.
-    void log(group_id group, std::string const& caller, std::string const& line) {
-        if (group && digest_.empty()) {
-            timer_.expires_after(log_digest::period);
-            timer_.async_wait([weak = weak_from_this()](error_code ec) {
-                if (auto const self = weak.lock(); self && !ec) self->end_period();
-            });
-        }
-        if (!group || digest_.admit(caller)) hooks_->log(line);
-    }
-    void end_period() {
-        for (auto const& line : digest_.take()) hooks_->log(line);
+    void log(std::string const& caller, std::string const& line) const {
+        if (!port_.logs_backup || port_.logs_backup(caller)) port_.hooks->log(line);
     }
 
-    std::shared_ptr<program_hooks> hooks_;
+    port_context const& port_;  ///< owns this object
     backup_desk backups_;
-    log_digest digest_;
-    boost::asio::steady_timer timer_;  ///< runs while `digest_` is not empty
 };
+
+inline constexpr route_row backup_routes[] = {
+    {route_scope::node, route_method::post, "backups", right::admin,
+     on_object<&download_desk::take>, "Takes a backup.", "backups",
+     &json_type_of<payloads::backup_result>, request_fields{"resume"}},
+    {.scope = route_scope::node,
+     .path = "backups/{name}",
+     .needs = right::admin,
+     .run = on_object<&download_desk::send>,
+     .summary = "Downloads a backup, or a Range of it.",
+     .id = "download_backup",
+     .takes_range = true},
+};
+
+inline route_set backup_route_set(port_context const& port) {
+    return {.rows = backup_routes,
+            .object = std::make_shared<download_desk>(port),
+            .close = object_hook<&download_desk::close>};
+}
 
 }  // namespace quorate::inline v1::service
 

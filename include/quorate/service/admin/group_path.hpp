@@ -23,9 +23,6 @@ inline std::optional<std::uint64_t> parse_unsigned(std::string_view text) {
 struct group_path {
     group_id group;         ///< none if ID is not a positive number
     std::string_view rest;  ///< after "ID/"; it refers to the path that was split
-
-    /// The same route on a single node: "/v1/REST", or "/" for the status page.
-    std::string node_path() const { return rest.empty() ? "/" : "/v1/" + std::string{rest}; }
 };
 
 /// Splits "/v1/groups/ID/REST" or "/v1/groups/ID". Nothing for any other path.

@@ -57,15 +57,15 @@ inline failure read_group_paging(std::string_view query, group_paging& paging) {
     return {};
 }
 
-inline request_fields creation_fields() { return {{"members", "system", "plan"}, 1}; }
-inline request_fields removal_fields(bool takes_force) {
-    return takes_force ? request_fields{{"plan", "force"}} : request_fields{{"plan"}};
+inline constexpr request_fields creation_fields{"members,system,plan", 1};
+constexpr request_fields removal_fields(bool takes_force) {
+    return {takes_force ? "plan,force" : "plan"};
 }
 
 /// The body of POST /v1/groups/ID/create.
 inline failure read_creation_request(std::string_view body, creation_request& r) {
     payloads::request m;
-    request_check check{read_request(body, creation_fields(), m)};
+    request_check check{read_request(body, creation_fields, m)};
     if (check.bad || !m.members) return check.bad;
     r = {{}, with_plain_blanks(m.system.value_or("")), m.plan.value_or(false)};
     if (m.system) check.refuse("system", refuse_system_syntax(r.system));

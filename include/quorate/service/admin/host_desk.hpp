@@ -4,7 +4,9 @@
 #define QUORATE_SERVICE_ADMIN_HOST_DESK_HPP
 
 #include <boost/asio/steady_timer.hpp>
+#include <cstdint>
 #include <memory>
+#include <optional>
 #include <quorate/observers/host_metrics.hpp>
 #include <quorate/service/admin/catalog_port.hpp>
 #include <quorate/service/admin/desk.hpp>
@@ -14,9 +16,13 @@
 #include <quorate/service/admin/host_json.hpp>
 #include <quorate/service/admin/host_page.hpp>
 #include <quorate/service/admin/host_survey.hpp>
-#include <quorate/service/admin/node_desk.hpp>
+#include <quorate/service/admin/log_digest.hpp>
+#include <quorate/service/admin/monitor_routes.hpp>
+#include <quorate/service/admin/ports.hpp>
+#include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/admin/visible_addresses.hpp>
 #include <set>
+#include <string>
 #include <utility>
 
 namespace quorate::inline v1::service {
@@ -26,68 +32,64 @@ namespace quorate::inline v1::service {
 class host_desk : public std::enable_shared_from_this<host_desk> {
 public:
     /// `catalog` may be null.
-    host_desk(host_handle host, std::shared_ptr<node_desk> nodes,
+    host_desk(host_handle host, port_context const& port,
               std::shared_ptr<catalog_port const> catalog)
         : host_{std::move(host)},
-          nodes_{std::move(nodes)},
+          hooks_{port.hooks},
+          has_tls_{port.options.tls},
           catalog_{std::move(catalog)},
-          survey_{std::make_shared<host_survey>(strand(), host_)} {}
+          survey_{std::make_shared<host_survey>(port.strand, host_)},
+          digest_timer_{port.strand} {}
 
-    port_executor const& strand() const { return nodes_->strand(); }
+    port_executor const& strand() const { return survey_->strand(); }
 
-    /// False if the route is one of a group's node.
-    bool run(admin_call const& call) {
-        using enum admin_route::kind;
-        if (call.route.is == create_group) create(call);
-        else if (call.route.is == destroy_group) destroy(call);
-        else if (call.route.is == drop_replica) drop(call);
-        else if (call.route.group) return false;
-        else if (call.route.is == groups) list(call);
-        else if (call.route.is == catalog)
-            call.respond(rejection(404, {errc::no_configuration,
-                                         "this port has no catalog: run a program that uses "
-                                         "serve_groups or catalog_routes"}));
-        else if (call.route.is == ready)
-            call.respond(readiness_response(why_probe_fails(
-                showing_stop(host_.status(), call.is_stopping), call.route.for_clients)));
-        else show(call);
-        return true;
-    }
     /// Ends the waits for new groups, with an unknown outcome.
     void finish() {
         for (auto const& timer : creations_) timer->cancel();
-        if (catalog_) catalog_->finish();
     }
     /// No function may be called afterwards.
     void close() {
         finish();
         survey_->close();
+        digest_timer_.cancel();
+        log_digest_lines();
+    }
+    /// See `port_context::logs_backup`. A backup of all groups would flood the log.
+    bool logs_backup(std::string const& caller) {
+        if (digest_.empty()) {
+            digest_timer_.expires_after(log_digest::period);
+            digest_timer_.async_wait([weak = weak_from_this()](error_code ec) {
+                if (auto const self = weak.lock(); self && !ec) self->log_digest_lines();
+            });
+        }
+        return digest_.admit(caller);
     }
 
-private:
-    void show(admin_call const& call) {
-        // The survey drops its callbacks when the port closes.
-        survey_->count([this, is = call.route.is, is_local = is_loopback(call.client.from),
-                        hooks = call.hooks, has_tls = call.has_tls, is_stopping = call.is_stopping,
-                        respond = call.respond](host_status const& found) {
-            auto status = showing_stop(found, is_stopping);
-            hide_unreachable_addresses(status, is_local);
-            auto const phase = catalog_ ? catalog_->phase() : std::nullopt;
-            if (is == admin_route::kind::page && phase)
-                return respond(catalog_->page(status, is_local));
-            if (is == admin_route::kind::page)
-                return respond(
-                    host_page(status, host_.name, host_.groups_max, has_tls, hooks->program()));
-            if (is == admin_route::kind::status)
-                return respond(
-                    message_response(to_message(status, host_.name, host_.groups_max, phase)));
+    template <bool ForClients>
+    void probe(route_call const& call) const {
+        call.respond(readiness_response(
+            why_probe_fails(showing_stop(host_.status(), call.is_stopping), ForClients)));
+    }
+    void show_page(route_call const& call) {
+        show(call, [this, is_local = call.is_local()](host_status const& status) {
+            if (phase()) return catalog_->page(status, is_local);
+            return host_page(status, host_.name, host_.groups_max, has_tls_, hooks_->program());
+        });
+    }
+    void show_status(route_call const& call) {
+        show(call, [this](host_status const& status) {
+            return message_response(to_message(status, host_.name, host_.groups_max, phase()));
+        });
+    }
+    void show_metrics(route_call const& call) {
+        show(call, [this](host_status const& status) {
             observers::exposition out;
             observers::put_host(out, status);
             if (catalog_) catalog_->put_metrics(out);
-            respond(text_response(200, hooks->metrics_text(std::move(out))));
+            return text_response(200, hooks_->metrics_text(std::move(out)));
         });
     }
-    void list(admin_call const& call) {
+    void list(route_call const& call) {
         group_paging paging;
         if (auto bad = read_group_paging(call.request.head.query, paging))
             return call.respond(rejection(400, bad));
@@ -97,7 +99,8 @@ private:
         survey_->list(paging, call.respond);
     }
 
-    void create(admin_call const& call) {
+    void create(route_call const& call) {
+        if (phase()) return catalog_->create(call);
         creation_request r;
         if (auto bad = read_creation_request(call.request.body, r))
             return call.respond(rejection(400, bad));
@@ -115,29 +118,31 @@ private:
         timer->async_wait([give_up = std::move(give_up)](error_code) { give_up(); });
     }
 
-    void destroy(admin_call const& call) {
+    void destroy(route_call const& call) {
+        if (phase()) return catalog_->destroy(call);
         auto const group = call.route.group;
         removal_request r;
         if (auto bad = read_removal_request(call.request.body, false, r))
             return call.respond(rejection(400, bad));
         auto const node = host_.find(group);
         if (!node) return call.respond(missing_group_response(host_.why_missing(group)));
-        nodes_->ask(*node, {}, call,
-                    [self = shared_from_this(), group, r, status = node->status,
-                     done = begin_change(call, r.plan, "destroy")](auto const& members) {
-                        if (auto const a = decide_destruction(group, r, members, status()))
-                            return done(*a);
-                        auto ended = [=, view = members.view](host_desk&, error_code const& ec) {
-                            auto a = destruction_answer(group, ec, status());
-                            a.view = view;
-                            a.view->leader = status().leader;
-                            done(a);
-                        };
-                        self->host_.destroy(group, on_strand<error_code>(*self, std::move(ended)));
-                    });
+        call.ask(*node, {},
+                 [self = shared_from_this(), group, r, status = node->status,
+                  done = begin_change(call, r.plan, "destroy")](auto const& members) {
+                     if (auto const a = decide_destruction(group, r, members, status()))
+                         return done(*a);
+                     auto ended = [=, view = members.view](host_desk&, error_code const& ec) {
+                         auto a = destruction_answer(group, ec, status());
+                         a.view = view;
+                         a.view->leader = status().leader;
+                         done(a);
+                     };
+                     self->host_.destroy(group, on_strand<error_code>(*self, std::move(ended)));
+                 });
     }
 
-    void drop(admin_call const& call) {
+    /// A drop is about this host's replica, so it is never referred to another host.
+    void drop(route_call const& call) {
         auto const group = call.route.group;
         removal_request r;
         if (auto bad = read_removal_request(call.request.body, true, r))
@@ -160,6 +165,22 @@ private:
                               done);
             }));
     }
+
+private:
+    payloads::text phase() const { return catalog_ ? catalog_->phase() : std::nullopt; }
+    void log_digest_lines() {
+        for (auto const& line : digest_.take()) hooks_->log(line);
+    }
+    void show(route_call const& call, std::function<http_response(host_status const&)> format) {
+        // The survey drops its callbacks when the port closes.
+        survey_->count([format = std::move(format), is_local = call.is_local(),
+                        is_stopping = call.is_stopping,
+                        respond = call.respond](host_status const& found) {
+            auto status = showing_stop(found, is_stopping);
+            hide_unreachable_addresses(status, is_local);
+            respond(format(status));
+        });
+    }
     void end_drop(group_id group, std::optional<cluster_answer> const& decided,
                   callback<cluster_answer const&> const& done) {
         if (decided) return done(*decided);
@@ -169,11 +190,105 @@ private:
     }
 
     host_handle host_;
-    std::shared_ptr<node_desk> nodes_;
+    std::shared_ptr<program_hooks> hooks_;
+    bool has_tls_;
     std::shared_ptr<catalog_port const> catalog_;
     std::shared_ptr<host_survey> survey_;
     std::set<std::shared_ptr<boost::asio::steady_timer>> creations_;  ///< bound their waits
+    log_digest digest_;
+    boost::asio::steady_timer digest_timer_;  ///< runs while `digest_` is not empty
 };
+
+inline constexpr route_row host_routes[] = {
+    {route_scope::port, route_method::get, "/", right::read, on_object<&host_desk::show_page>,
+     "The host's status page."},
+    {route_scope::port, route_method::probe, "/ready", right::none,
+     on_object<&host_desk::probe<true>>, "200 if the host accepts requests, otherwise 503."},
+    {route_scope::port, route_method::probe, "/healthy", right::none,
+     on_object<&host_desk::probe<false>>, "Like `/ready`, but also 200 for a working witness."},
+    {route_scope::port, route_method::get, "/metrics", right::read,
+     on_object<&host_desk::show_metrics>, "The host's metrics, for Prometheus."},
+    {route_scope::port, route_method::get, "/v1/status", right::read,
+     on_object<&host_desk::show_status>, "The host's status.", "host_status",
+     &json_type_of<payloads::host_status>},
+    {route_scope::port, route_method::get, "/v1/groups", right::read, on_object<&host_desk::list>,
+     "Lists up to 1,000 replicas of this host. To get more, pass the result's `next` as `after`.",
+     "groups", &json_type_of<payloads::replica_page>,
+     request_fields{"after,limit", 0, &json_type_of<std::uint64_t>}},
+    {route_scope::group, route_method::post, "create", right::admin, on_object<&host_desk::create>,
+     "Creates the group.", "create", nullptr, creation_fields},
+    {route_scope::group, route_method::post, "destroy", right::admin,
+     on_object<&host_desk::destroy>,
+     "Deletes the group on all hosts. Without a catalog, leader only.", "destroy", nullptr,
+     removal_fields(false)},
+    {route_scope::group, route_method::post, "drop", right::admin, on_object<&host_desk::drop>,
+     "Deletes this host's replica.", "drop", nullptr, removal_fields(true)},
+};
+
+inline void report_no_catalog(route_call const& call) {
+    call.respond(rejection(404, {errc::no_configuration,
+                                 "this port has no catalog: run a program that uses "
+                                 "serve_groups or catalog_routes"}));
+}
+inline constexpr route_row no_catalog_routes[] = {
+    {route_scope::port, route_method::any, "/v1/catalog/{name}", right::read, report_no_catalog,
+     ""},
+};
+
+inline constexpr route_layout host_layout{
+    .node_prefix = "/v1/groups/{group}/",
+    .unlisted = route_scope::single_node,
+    .description =
+        "Many groups of a replicated state machine; every host that has a replica of "
+        "a group serves its routes. Sessions and positions belong to one group.",
+    .not_found =
+        "Rejected: this host has no replica of the group (`wrong_group`), so ask "
+        "another host; or it has no such route.",
+    .redirect = "Rejected: this host lacks the group. Send the request to the header Location."};
+
+inline failure add_host_routes(host_handle const& host, port_context& port) {
+    std::shared_ptr<catalog_port const> catalog;
+    if (auto const& o = port.options; o.catalog) {
+        catalog = std::make_shared<catalog_port>(
+            o.catalog->open({port.strand, host, o.hints.program, bool{o.tls}, o.trust_network}));
+        port.refer = catalog->refer;
+    }
+    auto const desk = std::make_shared<host_desk>(host, port, catalog);
+    port.routes.layout = host_layout;
+    port.routes.sets.push_back(catalog ? catalog->routes : route_set{no_catalog_routes});
+    port.routes.sets.push_back({.rows = host_routes,
+                                .object = desk,
+                                .finish = object_hook<&host_desk::finish>,
+                                .close = object_hook<&host_desk::close>});
+    port.logs_backup = [desk](std::string const& caller) { return desk->logs_backup(caller); };
+    port.refuse = [](cluster_request const& r) {
+        return concerns_autopilot(r) ? failure{errc::request_invalid, no_autopilot_for_hosts}
+                                     : failure{};
+    };
+    return {};
+}
+
+inline port_setup setup_of(host_handle const& host) {
+    auto const owner = std::make_shared<port_owner>();
+    static_cast<owner_handle&>(*owner) = static_cast<owner_handle const&>(host);
+    owner->noun = "host";
+    owner->status = [status = host.status] {
+        auto const now = status();
+        return port_owner::summary{now.id, now.disk, {now.address}};
+    };
+    owner->find = [host](group_id group, node_handle& found) {
+        auto node = host.find(group);
+        if (!node) return host.why_missing(group);
+        found = std::move(*node);
+        return failure{};
+    };
+    return {owner, [host](port_context& port) { return add_host_routes(host, port); }};
+}
+
+template <class Unused>
+failure open_admin_port(host_handle const& host, admin_options options, opened_port& out) {
+    return open_admin_port<Unused>(setup_of(host), std::move(options), out);
+}
 
 }  // namespace quorate::inline v1::service
 

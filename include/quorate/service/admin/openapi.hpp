@@ -3,34 +3,31 @@
 #ifndef QUORATE_SERVICE_ADMIN_OPENAPI_HPP
 #define QUORATE_SERVICE_ADMIN_OPENAPI_HPP
 
-#include <algorithm>
 #include <cstddef>
-#include <quorate/service/admin/group_requests.hpp>
+#include <initializer_list>
 #include <quorate/service/admin/message_json.hpp>
-#include <quorate/service/admin/request_json.hpp>
+#include <quorate/service/admin/routes.hpp>
 #include <quorate/service/json/schema.hpp>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace quorate::inline v1::service {
 
 /// Describes the operators' routes of a node or a host in OpenAPI 3.1. Pure.
 class admin_openapi {
 public:
-    /// `needs_token`: the port has an access file. `write_more` adds routes below /v1/.
-    static std::string text(bool is_host, bool needs_token,
-                            void (*write_more)(admin_openapi&) = nullptr) {
+    /// `needs_token`: the port has an access file.
+    static std::string text(route_list const& routes, bool needs_token) {
         admin_openapi api;
         auto& out = api.out_;
         out.begin_object().field("openapi", "3.1.0").key("info").begin_object();
         out.field("title", "quorate admin API").field("version", "1").end_object();
         if (needs_token) out.key("security").literal(R"([{"bearer":[]}])");
         out.key("paths").begin_object();
-        if (write_more) write_more(api);
-        if (is_host) api.write_host_routes();
-        api.write_node_routes();
-        if (!is_host) api.write_autopilot_routes();
+        for (auto const& set : routes.sets)
+            for (auto const& row : set.rows)
+                if (!set.judge && !row.id.empty() && routes.lists(set, row))
+                    api.write_route(routes.layout.path_of(row), row);
         out.end_object().key("components").begin_object();
         out.key("securitySchemes").literal(R"({"bearer":{"type":"http","scheme":"bearer"}})");
         out.key("responses").begin_object();
@@ -42,102 +39,56 @@ public:
         return out.end_object().end_object().take();
     }
 
-    /// `query` names an optional parameter of text.
-    void get(std::string const& path, char const* id, char const* summary, json_type const& type,
-             char const* query = nullptr) {
-        begin(path, "get", id, summary, query);
-        end("application/json", describe(type));
-    }
-    void get_file(std::string const& path, char const* id, char const* summary) {
-        begin(path, "get", id, summary);
-        end(backup_media, "{}");
-    }
-    void post(std::string const& path, char const* summary, request_fields const& fields,
-              json_type const* result = nullptr, std::string const& id_prefix = {}) {
-        begin(path, "post", id_prefix + path.substr(path.find('/') + 1), summary);
-        out_.key("requestBody").begin_object().field("required", true);
-        write_content("application/json", request_schema(fields));
-        end("application/json", describe(json_type_of<payloads::answer>, result),
-            {409, 412, 415, 422, 500});
-    }
-
 private:
-    static constexpr std::string_view backup_media = "application/octet-stream";
+    static constexpr char const* failed = R"({"$ref":"#/components/responses/failed"})";
 
-    /// Also sets the prefix of the routes of a group.
-    void write_host_routes() {
-        get("status", "host_status", "The host's status.", json_type_of<payloads::host_status>);
-        get("groups", "groups",
-            "Lists up to 1,000 replicas of this host. To get more, pass the result's `next` as "
-            "`after`.",
-            json_type_of<payloads::replica_page>);
-        prefix_ = "/v1/groups/{group}/";
-        post("create", "Creates the group.", creation_fields());
-        post("destroy", "Deletes the group on all hosts. Send it to the group's leader.",
-             removal_fields(false));
-        post("drop", "Deletes this host's replica.", removal_fields(true));
-        post_change(cluster_verb::move);
-    }
-    void write_node_routes() {
-        get("status", "status", "The node's status.", json_type_of<payloads::status>);
-        get("members", "members", "Lists the members of the cluster or group.",
-            json_type_of<payloads::member_list>);
-        for (auto const verb : membership_verbs) post_change(verb);
-        post("leader", "Transfers leadership to the voter `id`. Send it to the leader.",
-             fields_of(cluster_verb::transfer));
-        post("snapshots", "Takes a snapshot.", {}, &json_type_of<payloads::snapshot_result>);
-        post("backups", "Takes a backup.", backup_fields(), &json_type_of<payloads::backup_result>);
-        begin("backups/{name}", "get", "download_backup", "Downloads a backup, or a Range of it.");
-        end(backup_media, "{}", {409, 412, 416});
-    }
-    void write_autopilot_routes() {
-        get("autopilot", "autopilot",
-            "What the autopilot sees, and what it will do. Send it to the leader.",
-            json_type_of<payloads::autopilot>);
-        for (auto const verb : autopilot_verbs) post_change(verb);
-    }
-
-    void post_change(cluster_verb verb) {
-        post(verb_path(verb),
-             "Changes the membership, like the quoratectl command of this name. Send it to the "
-             "leader, unless `plan` asks for a dry run.",
-             fields_of(verb), &json_type_of<payloads::change_result>);
-    }
-
-    void begin(std::string const& path, char const* method, std::string const& id,
-               char const* summary, char const* query = nullptr) {
-        out_.key(prefix_ + path).begin_object().key(method).begin_object();
-        out_.field("operationId", id).field("summary", summary).key("parameters").begin_array();
-        if (prefix_.ends_with("}/")) write_parameter("group", "path", "integer");
+    void write_route(std::string const& path, route_row const& row) {
+        out_.key(path).begin_object().key(row.is_post() ? "post" : "get").begin_object();
+        out_.field("operationId", row.id).field("summary", row.summary);
+        out_.key("parameters").begin_array();
+        if (split_group_path(path)) write_parameter("group", "path", "integer");
         if (path.ends_with('}')) write_parameter("name", "path", "string");
-        if (path == "groups")
-            for (auto const* name : {"after", "limit"}) write_parameter(name, "query", "integer");
-        if (query) write_parameter(query, "query", "string");
+        if (!row.is_post())
+            for (auto const name : row.fields.list())
+                write_parameter(name, "query",
+                                row.fields.type->form == json_form::integer ? "integer" : "string");
         write_parameter(server_field, "header", "integer");
         out_.end_array();
+        if (row.is_post()) {
+            out_.key("requestBody").begin_object().field("required", true);
+            write_content("application/json", request_schema(row.fields));
+        }
+        write_responses(row);
+        out_.end_object().end_object();
     }
-    /// `statuses` are the errors that the route has in addition to those of every route.
-    void end(std::string_view media, std::string const& schema,
-             std::vector<unsigned> statuses = {}) {
+    void write_responses(route_row const& row) {
+        bool const is_file = !row.is_post() && !row.result;
+        auto const* const media = is_file ? "application/octet-stream" : "application/json";
+        auto const schema = is_file         ? "{}"
+                            : row.is_post() ? describe(json_type_of<payloads::answer>, row.result)
+                                            : describe(*row.result);
         out_.key("responses").begin_object();
         write_response("200", "The request succeeded, or this is a dry run's result.", media,
                        schema);
-        if (std::ranges::count(statuses, 416U) != 0) {
+        if (row.takes_range) {
             write_response("206", "The requested Range of the backup.", media, schema);
             out_.key("304").literal(R"({"description":"The backup's ETag is in If-None-Match."})");
+            write_errors({409, 412, 416});
         }
-        constexpr auto failed = R"({"$ref":"#/components/responses/failed"})";
-        statuses.insert(statuses.end(), {400, 401, 403, 404, 405, 408, 411, 413, 421, 431, 503});
-        for (auto const status : statuses) out_.key(std::to_string(status)).literal(failed);
+        if (row.is_post()) write_errors({409, 412, 415, 422, 500});
+        write_errors({400, 401, 403, 404, 405, 408, 411, 413, 421, 431, 503});
         // The status of an unknown outcome is the operator's choice.
-        out_.key("default").literal(failed).end_object().end_object().end_object();
+        out_.key("default").literal(failed).end_object();
+    }
+    void write_errors(std::initializer_list<unsigned> statuses) {
+        for (auto const status : statuses) out_.key(std::to_string(status)).literal(failed);
     }
     void write_response(char const* key, char const* description, std::string_view media,
                         std::string const& schema) {
         out_.key(key).begin_object().field("description", description);
         write_content(media, schema);
     }
-    void write_parameter(char const* name, std::string_view in, char const* type) {
+    void write_parameter(std::string_view name, std::string_view in, char const* type) {
         out_.begin_object().field("name", name).field("in", in).field("required", in == "path");
         out_.key("schema").begin_object().field("type", type).end_object().end_object();
     }
@@ -149,16 +100,17 @@ private:
 
     std::string request_schema(request_fields const& fields) {
         auto const& type = *fields.type;
+        auto const names = fields.list();
         json_writer out;
         out.begin_object().field("type", "object").key("properties").begin_object();
-        for (std::size_t k = 0; k < fields.names.size(); ++k)
+        for (std::size_t k = 0; k < names.size(); ++k)
             for (std::size_t i = 0; i < type.names.size(); ++i) {
-                if (type.names[i] != fields.names[k]) continue;
+                if (type.names[i] != names[k]) continue;
                 auto const& part = k < fields.required ? *type.parts[i]->parts[0] : *type.parts[i];
                 out.key(type.names[i]).literal(schemas_.schema(part, json_schema_for::input));
             }
         out.end_object().key("required").begin_array();
-        for (std::size_t k = 0; k < fields.required; ++k) out.value(fields.names[k]);
+        for (std::size_t k = 0; k < fields.required; ++k) out.value(names[k]);
         return out.end_array().field("additionalProperties", false).end_object().take_value();
     }
 
@@ -185,7 +137,6 @@ private:
         return schemas_.add(name, out.end_array().end_object().take_value());
     }
 
-    std::string prefix_ = "/v1/";
     json_writer out_;
     json_components schemas_{"#/components/schemas/"};
 };

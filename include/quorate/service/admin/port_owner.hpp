@@ -3,36 +3,57 @@
 #ifndef QUORATE_SERVICE_ADMIN_PORT_OWNER_HPP
 #define QUORATE_SERVICE_ADMIN_PORT_OWNER_HPP
 
+#include <functional>
+#include <memory>
 #include <optional>
 #include <quorate/service/admin/group_path.hpp>
-#include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/node_handle.hpp>
+#include <string>
 #include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::service {
 
-/// The node or the host that a port serves. A single node is treated as a host with one replica.
+/// The node or the host that a port serves, with the rules of `node_handle`.
 struct port_owner : owner_handle {
-    // Either one converts to an owner, which copies their common part.
-    // NOLINTBEGIN(google-explicit-constructor,cppcoreguidelines-slicing)
-    port_owner(node_handle n) : owner_handle{n}, node{std::move(n)} {}
-    port_owner(host_handle h) : owner_handle{h}, host{std::move(h)} {}
-    // NOLINTEND(google-explicit-constructor,cppcoreguidelines-slicing)
+    struct summary {
+        node_id id;
+        disk_status disk;
+        std::vector<std::string> addresses;  ///< at which peers reach the owner
+    };
 
-    /// See `host_handle`. A single node is also found without a group.
-    std::optional<node_handle> find(group_id group) const {
-        if (host) return host->find(group);
-        return node && (!group || group == node->group) ? node : std::nullopt;
-    }
-    failure why_missing(group_id group) const {
-        return host ? host->why_missing(group) : node_has_only(node.value().group);
-    }
-
-    // Exactly one of these two is set.
-    std::optional<node_handle> node;
-    std::optional<host_handle> host;
+    char const* noun = "node";  ///< begins each line of the log
+    group_id default_group{};   ///< for requests that name no group; may be none
+    std::function<summary()> status{};
+    /// Gets the node of a group. Errors: wrong_group, and not_running while a replica cannot serve.
+    std::function<failure(group_id, node_handle&)> find{};
 };
+using owner_pointer = std::shared_ptr<port_owner const>;
+
+[[gnu::cold]] inline owner_pointer owner_of(node_handle const& node) {
+    auto owner = std::make_shared<port_owner>();
+    static_cast<owner_handle&>(*owner) = static_cast<owner_handle const&>(node);
+    owner->default_group = node.group;
+    owner->status = [status = node.status] {
+        auto const now = status();
+        port_owner::summary own{now.id, now.disk, {now.address}};
+        for (auto const& m : now.members)
+            if (m.who.id == now.id) own.addresses.push_back(m.address);
+        return own;
+    };
+    owner->find = [node](group_id group, node_handle& found) -> failure {
+        if (group && group != node.group) return node_has_only(node.group);
+        found = node;
+        return {};
+    };
+    return owner;
+}
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -8,7 +8,6 @@
 #include <functional>
 #include <quorate/failure.hpp>
 #include <quorate/node/program_version.hpp>
-#include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/service/admin/opened_port.hpp>
 #include <quorate/service/admin/options.hpp>
@@ -27,11 +26,16 @@ struct port_access {
     }
 };
 
-/// See `admin_server`. Defined in admin_service.hpp.
+struct host_handle;
+struct port_setup;
+
+/// See `admin_server`. Defined in admin_service.hpp, and for a host in host_desk.hpp.
 template <class = void>
-failure open_admin_port(node_handle node, admin_options options, opened_port& out);
+failure open_admin_port(port_setup const& setup, admin_options options, opened_port& out);
 template <class = void>
-failure open_admin_port(host_handle host, admin_options options, opened_port& out);
+failure open_admin_port(node_handle const& node, admin_options options, opened_port& out);
+template <class = void>
+failure open_admin_port(host_handle const& host, admin_options options, opened_port& out);
 
 /// Calls `open_port()`, which sets `port` and may move from `options`. Then announces the port's
 /// address and the program's version to the owner's peers. After an error, the port is closed.

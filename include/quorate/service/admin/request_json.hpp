@@ -11,6 +11,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/message_json.hpp>
+#include <quorate/service/admin/routes.hpp>
 #include <quorate/service/json/parser.hpp>
 #include <quorate/service/json/tokens.hpp>
 #include <quorate/service/text/addresses.hpp>
@@ -22,44 +23,6 @@
 /// Reads the bodies of the operator's requests. Unknown, repeated and missing fields are refused,
 /// so that a mistyped "plan" cannot make a change. Pure.
 namespace quorate::inline v1::service {
-
-/// The fields of a request type that a route takes; the first `required` must be given.
-struct request_fields {
-    std::vector<std::string_view> names{};
-    std::size_t required = 0;
-    json_type const* type = &json_type_of<payloads::request>;
-};
-
-inline request_fields own_fields_of(cluster_verb verb) {
-    switch (verb) {
-        case cluster_verb::add:
-            return {{"id", "address", "learner", "priority", "witness", "spare"}, 2};
-        case cluster_verb::replace: return {{"id", "address", "store", "witness"}, 2};
-        case cluster_verb::address: return {{"id", "address"}, 2};
-        case cluster_verb::move: return {{"id", "to", "address", "witness"}, 3};
-        case cluster_verb::priority: return {{"id", "priority"}, 2};
-        case cluster_verb::zone: return {{"id", "zone"}, 2};
-        case cluster_verb::spare:
-        case cluster_verb::remove:
-        case cluster_verb::promote:
-        case cluster_verb::demote: return {{"id"}, 1};
-        case cluster_verb::system: return {{"system"}, 1};
-        case cluster_verb::transfer: return {{"id"}, 0};
-        case cluster_verb::members:
-        case cluster_verb::autopilot:
-        case cluster_verb::pause:
-        case cluster_verb::resume:
-        case cluster_verb::upgrade: break;
-    }
-    return {};
-}
-inline request_fields fields_of(cluster_verb verb) {
-    auto fields = own_fields_of(verb);
-    if (changes_membership(verb))
-        fields.names.insert(fields.names.end(), {"plan", "zones", "force", "based_on"});
-    return fields;
-}
-inline request_fields backup_fields() { return {{"resume"}}; }
 
 /// Keeps the first error in the fields of a request.
 struct request_check {
@@ -85,12 +48,13 @@ failure read_request(std::string_view body, request_fields const& fields, Reques
             parse_json(trimmed(body).empty() ? "{}" : body, tokens, json_limits{}.tokens_max))
         return bad;
     request_check check;
+    auto const names = fields.list();
     std::string known;
-    for (auto const name : fields.names) known.append(known.empty() ? "" : ", ").append(name);
+    for (auto const name : names) known.append(known.empty() ? "" : ", ").append(name);
     std::vector<std::string_view> given;
     for_each_field(tokens, [&](std::string const& name, json_tokens value) {
         if (value.front().is != json_token::kind::null) given.emplace_back(name);
-        if (std::ranges::count(fields.names, name) == 0)
+        if (std::ranges::count(names, name) == 0)
             check.refuse("the body", "unknown field " + in_quotes(name) + "; expected " +
                                          (known.empty() ? "no fields" : "one of " + known));
     });
@@ -98,8 +62,7 @@ failure read_request(std::string_view body, request_fields const& fields, Reques
     check.bad = json_value_reader{tokens, json_limits{}.value_bytes_max}.read_whole(
         json_type_of<Request>, &m);
     for (std::size_t i = 0; i < fields.required; ++i)
-        if (std::ranges::count(given, fields.names[i]) == 0)
-            check.refuse(fields.names[i], "is missing");
+        if (std::ranges::count(given, names[i]) == 0) check.refuse(names[i], "is missing");
     return check.bad;
 }
 
@@ -122,11 +85,12 @@ inline named_zone read_zone(std::string const& name, std::vector<std::uint64_t> 
 }
 
 /// Errors: request_invalid, with a text that names the field.
-inline failure read_cluster_request(cluster_verb verb, std::string_view body, cluster_request& r) {
+inline failure read_cluster_request(route_row const& route, std::string_view body,
+                                    cluster_request& r) {
     payloads::request m;
-    request_check check{read_request(body, fields_of(verb), m)};
+    request_check check{read_request(body, route.fields, m)};
     if (check.bad) return check.bad;
-    r = {.verb = verb,
+    r = {.verb = cluster_verb{route.verb},
          .plan = m.plan.value_or(false),
          .id = m.id ? check.id("id", *m.id) : node_id{},
          .address = m.address.value_or(""),

@@ -5,149 +5,228 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/errc.hpp>
-#include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/group_path.hpp>
-#include <quorate/service/admin/monitor_routes.hpp>
+#include <quorate/service/admin/message_json.hpp>
 #include <quorate/service/http/guard.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/port/right.hpp>
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
-/// The operator's routes, and the right that each needs. Pure.
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// A port is a list of route sets, and each set is a table of rows. Matching, rights, the errors
+/// 404 and 405, OpenAPI and doc/routes.md all follow from those rows. Pure.
 namespace quorate::inline v1::service {
 
-struct admin_route {
-    enum class kind : std::uint8_t {
-        unknown,
-        ready,
-        page,
-        metrics,
-        status,
-        members,
-        cluster_request,
-        snapshot,
-        take_backup,
-        fetch_backup,
-        openapi,
-        bad_group,  ///< the path has no number after /v1/groups/
-        // Only on a host.
-        groups,
-        create_group,
-        destroy_group,
-        drop_replica,
-        catalog,  ///< /v1/catalog, and all below it
-        // Refused on a host.
-        autopilot,
-    };
-    kind is = kind::unknown;
-    right needs = right::read;
-    bool is_post = false;  ///< otherwise it takes GET and HEAD, and changes nothing
-    cluster_verb verb = cluster_verb::members;  ///< of a cluster request
-    std::string backup{};                       ///< the name of the backup to fetch
-    group_id group{};                           ///< none unless the path is below /v1/groups/ID/
-    /// The same on a host. None on a single node, which has the same routes without the prefix.
-    group_id hosted_group{};
-    std::optional<std::size_t> body_bytes_max{};  ///< in place of the port's limit
-    bool for_clients = true;                      ///< of a probe: see `why_probe_fails`
+enum class route_scope : std::uint8_t {
+    port,         ///< the path is absolute
+    node,         ///< the path follows /v1/groups/ID/, or `route_layout::node_prefix`
+    single_node,  ///< the same, for requests that a host refuses
+    group,        ///< the path follows /v1/groups/ID/
 };
 
-inline admin_route node_route_of(std::string const& path) {
-    using enum admin_route::kind;
-    constexpr std::string_view backups = "/v1/backups/";
-    if (path == "/") return {page};
-    if (path == "/metrics") return {metrics};
-    if (path == "/v1/status") return {status};
-    if (path == "/v1/members") return {members};
-    if (path == "/v1/autopilot") return {autopilot};
-    if (path == "/v1/leader") return {cluster_request, right::admin, true, cluster_verb::transfer};
-    if (path == "/v1/snapshots") return {snapshot, right::admin, true};
-    if (path == "/v1/backups") return {take_backup, right::admin, true};
-    if (path.starts_with(backups))
-        return {.is = fetch_backup, .needs = right::admin, .backup = path.substr(backups.size())};
-    for (auto const verb : membership_verbs)
-        if (path == "/v1/" + verb_path(verb)) return {cluster_request, right::admin, true, verb};
-    for (auto const verb : autopilot_verbs)
-        if (path == "/v1/" + verb_path(verb)) return {cluster_request, right::admin, true, verb};
-    return {};
-}
+enum class route_method : std::uint8_t {
+    get,  ///< also HEAD
+    post,
+    probe,    ///< GET, HEAD and OPTIONS
+    upgrade,  ///< only GET
+    any,      ///< GET, HEAD and POST, for a route that only explains its absence
+};
 
-inline admin_route group_route_of(group_path const& path, bool is_host) {
-    using enum admin_route::kind;
-    if (!path.group) return {bad_group};
-    if (path.rest == "members/move")
-        return {cluster_request, right::admin, true, cluster_verb::move};
-    if (is_host) {
-        if (path.rest == "create") return {create_group, right::admin, true};
-        if (path.rest == "destroy") return {destroy_group, right::admin, true};
-        if (path.rest == "drop") return {drop_replica, right::admin, true};
+/// The fields of a POST's body, or the parameters in the query of a GET.
+struct request_fields {
+    std::string_view names{};  ///< separated by commas
+    std::size_t required = 0;  ///< how many of the first names must be given
+    /// The struct that has the fields, or the type of each parameter.
+    json_type const* type = &json_type_of<payloads::request>;
+    std::string_view shared_names{};  ///< more optional fields, which similar routes have too
+
+    std::vector<std::string_view> list() const {
+        std::vector<std::string_view> all;
+        for (auto const text : {names, shared_names})
+            for (auto const name : split_list(text))
+                if (!name.empty()) all.push_back(name);
+        return all;
     }
-    return node_route_of(path.node_path());
-}
+};
 
-inline admin_route route_of(http_head const& head, bool is_host) {
-    using enum admin_route::kind;
-    if (is_readiness_probe(head) || is_probe_path(head))
-        return {.is = ready, .needs = right::none, .for_clients = !is_health_path(head)};
-    if (head.path == "/v1/admin/openapi.json") return {openapi};
-    if (auto const path = split_group_path(head.path)) {
-        auto route = group_route_of(*path, is_host);
-        route.group = path->group;
-        if (is_host) route.hosted_group = path->group;
-        return route;
+struct route_call;
+
+struct route_row {
+    route_scope scope = route_scope::port;
+    route_method method = route_method::get;
+    std::string_view path;  ///< a final "/{name}" matches any rest, or none
+    right needs = right::admin;
+    void (*run)(route_call const&) = nullptr;
+    std::string_view summary;
+    std::string_view id{};              ///< in OpenAPI, which omits a route that has none
+    json_type const* result = nullptr;  ///< null for a file, and for a POST without a result
+    request_fields fields{};
+    std::uint8_t verb = 0;  ///< an enumerator, for a handler that several rows share
+    std::optional<std::size_t> body_bytes_max{};  ///< in place of the port's limit
+    bool takes_range = false;
+
+    bool is_post() const { return method == route_method::post; }
+};
+
+struct route_set;
+
+/// Refers to the port's routes, and to the path of the request.
+struct route_match {
+    route_set const* set = nullptr;
+    route_row const* row = nullptr;  ///< null if the path is no route
+    group_id group{};                ///< none unless the path is below /v1/groups/ID/
+    std::string_view name{};         ///< what "{name}" has matched
+    bool has_bad_group = false;      ///< no number follows /v1/groups/
+};
+
+/// The functions are optional. They get `object`, and run on the port's strand.
+struct route_set {
+    using hook = void (*)(void*);
+
+    std::span<route_row const> rows;
+    std::shared_ptr<void> object{};  ///< what the handlers share
+    hook start = nullptr;
+    hook drain = nullptr;   ///< at a planned stop; the set then gets no more requests
+    hook finish = nullptr;  ///< answers the requests that would wait without a limit
+    hook close = nullptr;
+    /// Replaces the rules for operators' requests. Such a set has its own OpenAPI document.
+    http_verdict (*judge)(void*, route_match const&, http_head const&, http_client const&,
+                          http_policy const&) = nullptr;
+    bool (*lacks)(void*, route_row const&) = nullptr;  ///< such a row is not listed
+};
+
+/// Where a port has the routes of nodes, and how it describes them. The defaults suit one node.
+struct route_layout {
+    std::string_view node_prefix = "/v1/";
+    route_scope unlisted = route_scope::group;
+    std::string_view description =
+        "A replicated state machine; every member of the cluster serves these routes.";
+    std::string_view not_found = "Rejected: this server has no such route. Check the path.";
+    std::string_view redirect{};  ///< empty if the port never sends status 307
+
+    std::string path_of(route_row const& row) const {
+        return codecs::concat({row.scope == route_scope::port ? "" : node_prefix, row.path});
     }
-    auto route = node_route_of(head.path);
-    if (!is_host) return route;
-    if (head.path == "/v1/groups") return {groups};
-    if (head.path == "/v1/catalog" || head.path.starts_with("/v1/catalog/"))
-        return {catalog, right::read, head.method == "POST"};
-    return route.is == page || route.is == metrics || route.is == status ? route : admin_route{};
+};
+
+/// HAProxy probes with the options of "/" unless it is configured otherwise.
+inline std::string_view routed_path(http_head const& head) {
+    std::string_view const path = head.path;
+    return (path == "/" || path == "*") && head.method == "OPTIONS" ? "/ready" : path;
 }
 
-/// `others` lists the routes that the port has in addition, each followed by ", ".
-inline http_response no_such_route(http_head const& head, std::string_view others, bool is_host) {
-    auto known =
-        std::string{others} + "/, /ready, /healthy, /metrics, /v1/admin/openapi.json, /v1/status, ";
-    known += !is_host
-                 ? "/v1/members, /v1/leader, /v1/snapshots, /v1/backups, /v1/autopilot, "
-                   "/v1/autopilot/pause, /v1/autopilot/resume, and below /v1/members/: zone spare"
-                 : "/v1/catalog, /v1/groups, below /v1/groups/ID/: create, destroy, drop, status, "
-                   "members, leader, "
-                   "snapshots, backups, and below /v1/groups/ID/members/: move";
-    for (auto const verb : membership_verbs) known.append(" ").append(to_string(verb));
-    return rejection(404, {errc::request_invalid,
-                           in_quotes(head.path) + " is not a route; the routes are " + known});
+/// The rest that the pattern's "{name}" stands for. Nothing if the path does not match.
+inline std::optional<std::string_view> match_path(std::string_view pattern, std::string_view path) {
+    constexpr std::string_view name = "/{name}";
+    bool const has_name = pattern.ends_with(name);
+    if (has_name) pattern.remove_suffix(name.size());
+    if (!path.starts_with(pattern)) return std::nullopt;
+    path.remove_prefix(pattern.size());
+    if (path.empty()) return path;
+    return has_name && path.starts_with('/') ? std::optional{path.substr(1)} : std::nullopt;
 }
 
-/// The verdict on a request for this route.
-inline http_verdict judge_admin_request(admin_route const& route, http_head const& head,
-                                        http_client const& client, http_policy const& policy,
-                                        std::string_view others, bool is_host) {
-    auto verdict = check_request(head, route.needs, client, policy);
-    if (verdict.answer) return verdict;
-    verdict.body_bytes_max = route.body_bytes_max;
-    if (route.is == admin_route::kind::unknown) {
-        verdict.answer = no_such_route(head, others, is_host);
-    } else if (route.is == admin_route::kind::bad_group) {
-        verdict.answer = rejection(400, bad_group_id(head.path));
-    } else if (route.is_post ? head.method != "POST"
-                             : !head.is_get() && !is_readiness_probe(head)) {
-        // A GET must change nothing, since any web page can cause one (rule: browsers-only-read).
-        std::string const allowed = route.is_post ? "POST" : "GET, HEAD";
-        verdict.answer =
-            rejection(405, {errc::request_invalid, head.path + " takes only " + allowed},
-                      "Allow: " + allowed + "\r\n");
-    } else if (route.is_post && !head.query.empty()) {
+/// A GET must change nothing, since any web page can cause one (rule: browsers-only-read).
+inline std::optional<http_response> refuse_method(route_row const& row, http_head const& head) {
+    bool is_allowed = head.is_get();
+    char const* allowed = "GET, HEAD";
+    switch (row.method) {
+        case route_method::get: break;
+        case route_method::probe: is_allowed = is_allowed || head.method == "OPTIONS"; break;
+        case route_method::any: is_allowed = is_allowed || head.method == "POST"; break;
+        case route_method::post:
+        case route_method::upgrade:
+            allowed = row.is_post() ? "POST" : "GET";
+            is_allowed = head.method == allowed;
+    }
+    if (is_allowed) return std::nullopt;
+    return rejection(405,
+                     {errc::request_invalid, codecs::concat({head.path, " takes only ", allowed})},
+                     codecs::concat({"Allow: ", allowed, "\r\n"}));
+}
+
+struct route_list {
+    route_layout layout{};
+    std::vector<route_set> sets{};
+
+    /// The first row that has the path.
+    route_match match(http_head const& head) const {
+        auto const path = routed_path(head);
+        auto const split = split_group_path(path);
+        if (split && !split->group) return {.has_bad_group = true};
+        bool const is_for_node = split || path.starts_with(layout.node_prefix);
+        auto const below =
+            split ? *split
+                  : group_path{{}, path.substr(is_for_node ? layout.node_prefix.size() : 0)};
+        for (auto const& set : sets)
+            for (auto const& row : set.rows) {
+                bool const is_absolute = row.scope == route_scope::port;
+                if (row.scope == route_scope::group ? !split : !is_absolute && !is_for_node)
+                    continue;
+                if (auto const name = match_path(row.path, is_absolute ? path : below.rest))
+                    return {&set, &row, below.group, *name};
+            }
+        return {};
+    }
+
+    http_verdict judge(http_head const& head, http_client const& client,
+                       http_policy const& policy) const {
+        auto const found = match(head);
+        if (found.set && found.set->judge)
+            return found.set->judge(found.set->object.get(), found, head, client, policy);
+        auto verdict =
+            check_request(head, found.row ? found.row->needs : right::read, client, policy);
+        if (found.row) verdict.body_bytes_max = found.row->body_bytes_max;
+        if (!verdict.answer) verdict.answer = refuse(found, head);
+        return verdict;
+    }
+
+    bool lists(route_set const& set, route_row const& row) const {
+        return row.scope != layout.unlisted && !row.summary.empty() &&
+               !(set.lacks && set.lacks(set.object.get(), row));
+    }
+    void notify(route_set::hook route_set::*event) const {
+        for (auto const& set : sets)
+            if (set.*event) (set.*event)(set.object.get());
+    }
+
+private:
+    [[gnu::cold]] std::optional<http_response> refuse(route_match const& found,
+                                                      http_head const& head) const {
+        if (found.has_bad_group) return rejection(400, bad_group_id(head.path));
+        if (!found.row)
+            return bad_request(
+                codecs::concat({in_quotes(head.path), " is not a route; the routes are ",
+                                paths(true), ", and below ", layout.node_prefix, ": ",
+                                paths(false)}),
+                404);
+        if (auto refusal = refuse_method(*found.row, head)) return refusal;
+        if (head.method != "POST" || head.query.empty()) return std::nullopt;
         // Otherwise "?plan=true" would make the change.
-        verdict.answer = rejection(
-            400,
-            {errc::request_invalid, "this route takes no query: put its fields into the body"});
+        return bad_request("this route takes no query: put its fields into the body");
     }
-    return verdict;
-}
+    [[gnu::cold]] std::string paths(bool are_absolute) const {
+        std::string all;
+        for (auto const& set : sets)
+            for (auto const& row : set.rows)
+                if ((row.scope == route_scope::port) == are_absolute && lists(set, row) &&
+                    !row.path.empty())
+                    all.append(all.empty() ? "" : ", ").append(row.path);
+        return all;
+    }
+};
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -17,9 +17,84 @@
 #include <quorate/service/catalog/page.hpp>
 #include <quorate/service/catalog/requests.hpp>
 #include <quorate/service/catalog/responses.hpp>
+#include <string>
+#include <string_view>
 #include <utility>
 
 namespace quorate::inline v1::service {
+
+inline void run_catalog_route(route_call const& call);
+
+constexpr route_row catalog_get(cataloging::verb what, std::string_view path, std::string_view id,
+                                right needs, std::string_view summary,
+                                json_type const* result = nullptr, request_fields query = {}) {
+    route_row row{route_scope::port, route_method::get, path, needs, run_catalog_route, summary};
+    row.id = id;
+    row.result = result;
+    row.fields = {query.names, query.required, &json_type_of<std::string>};
+    row.verb = static_cast<std::uint8_t>(what);
+    return row;
+}
+constexpr route_row catalog_post(cataloging::verb what, std::string_view path, std::string_view id,
+                                 request_fields body, std::string_view summary,
+                                 right needs = right::admin,
+                                 json_type const* result = &json_type_of<payloads::catalog_change>,
+                                 std::size_t file_bytes_max = 0) {
+    constexpr std::size_t lists_bytes_max = 256U << 10U;  // scattered groups make a long list
+    auto row = catalog_get(what, path, id, needs, summary, result);
+    row.method = route_method::post;
+    row.fields = {body.names, body.required, &json_type_of<payloads::catalog_request>};
+    row.body_bytes_max = std::optional{lists_bytes_max + file_bytes_max / 3 * 4};
+    return row;
+}
+
+/// In the order of `cataloging::verb`.
+inline constexpr route_row catalog_route_table[] = {
+    catalog_get(cataloging::verb::status, "/v1/catalog", "catalog", right::read,
+                "What the catalog's leader last told this host. `from=leader` asks the leader now.",
+                &json_type_of<payloads::catalog_overview>, {"from"}),
+    catalog_get(cataloging::verb::list, "/v1/catalog/groups", "catalog_groups", right::read,
+                "Lists the live groups.", &json_type_of<payloads::catalog_groups>),
+    catalog_get(cataloging::verb::backup, "/v1/catalog/backup", "catalog_backup", right::admin,
+                "Downloads the catalog's records, without the data of any group."),
+    catalog_post(cataloging::verb::create, "/v1/catalog/create", "catalog_create",
+                 {"groups,replicas,hosts,plan", 1}, "Records that the groups are to be created."),
+    catalog_post(cataloging::verb::destroy, "/v1/catalog/destroy", "catalog_destroy",
+                 {"groups,force,plan", 1},
+                 "Records that the groups are destroyed. Several groups need `force`."),
+    catalog_post(cataloging::verb::progress, "/v1/catalog/progress", "catalog_progress",
+                 {"groups", 1},
+                 "Counts those of the groups that are still being created or destroyed.",
+                 right::read, &json_type_of<payloads::catalog_progress>),
+    catalog_post(cataloging::verb::set_replicas, "/v1/catalog/replicas", "catalog_replicas",
+                 {"groups,replicas,plan", 2},
+                 "Sets the groups' exact number of replicas; 0 stands for at least the default."),
+    catalog_post(cataloging::verb::set_hosts, "/v1/catalog/hosts", "catalog_hosts",
+                 {"hosts,state,force,plan", 2},
+                 "Sets the state of hosts: active, draining or gone."),
+    catalog_post(cataloging::verb::pause, "/v1/catalog/pause", "catalog_pause", {"plan", 0},
+                 "Pauses all moves and repairs."),
+    catalog_post(cataloging::verb::resume, "/v1/catalog/resume", "catalog_resume", {"plan", 0},
+                 "Ends a pause."),
+    catalog_post(
+        cataloging::verb::choose_copy, "/v1/catalog/choose", "catalog_choose",
+        {"groups,host,force,plan", 2},
+        "Keeps that host's restored or recovered copies of the groups, and deletes all others."),
+    catalog_post(cataloging::verb::adopt, "/v1/catalog/adopt", "catalog_adopt",
+                 {"others,gone,plan", 0}, "Creates a catalog for hosts that have none."),
+    catalog_post(cataloging::verb::rebuild, "/v1/catalog/rebuild", "catalog_rebuild",
+                 {"others,gone,backup,force,plan", 0},
+                 "Replaces a catalog that has lost its quorum.", right::admin,
+                 &json_type_of<payloads::catalog_change>, payloads::catalog_backup_bytes_max),
+    catalog_get(
+        cataloging::verb::locate, "/v1/catalog/locate", "catalog_locate", right::read,
+        "Finds another host that has a replica of `group`, even without a quorum of the catalog.",
+        &json_type_of<payloads::group_location>, {"group", 1}),
+};
+
+inline route_row const& route_of(cataloging::verb what) {
+    return catalog_route_table[static_cast<std::size_t>(what)];
+}
 
 /// Executes the requests of one port that concern the catalog. It runs on the port's strand.
 class catalog_service : public std::enable_shared_from_this<catalog_service> {
@@ -37,61 +112,52 @@ public:
     port_executor const& strand() const { return port_.strand; }
 
     catalog_port functions() {
-        // One function keeps this object alive for the others.
+        auto const end_waits = object_hook<&catalog_service::finish>;
         return {
-            catalog_route_of,
-            [self = shared_from_this()](admin_call const& call) { return self->run(call); },
-            [this](misplaced_request const& r, http_responder const& to) { return refer(r, to); },
+            {.rows = catalog_route_table,
+             .object = shared_from_this(),
+             .finish = end_waits,
+             .close = end_waits},
+            [this](route_call const& call) { create(call); },
+            [this](route_call const& call) { destroy(call); },
+            [this](route_call const& call, bool is_for_machine) {
+                return refer(call, is_for_machine);
+            },
             [this] {
                 return text_or_null(is_in_charge() ? to_string(catalog_.status().phase) : "");
             },
             [this](observers::exposition& out) { observers::put_catalog(out, catalog_.status()); },
             [this](host_status const& own, bool is_local) { return page(own, is_local); },
-            [this] { finish(); },
             [this](group_id g, callback<bool> const& done) { find_leader(g, done); }};
     }
 
-private:
-    bool is_in_charge() const { return catalog_.status().phase != catalog_phase::none; }
-
-    bool run(admin_call const& call) {
-        using kind = admin_route::kind;
-        auto const is = call.route.is;
-        if (is == kind::catalog) run_own(call);
-        else if (is == kind::openapi)
-            call.respond(
-                {200, "application/json",
-                 admin_openapi::text(true, port_.has_access_file, describe_catalog_routes)});
-        else if (is == kind::create_group && is_in_charge()) create(call);
-        else if (is == kind::destroy_group && is_in_charge()) destroy(call);
-        // A drop is about this host's replica, and must not be led to another one.
-        else
-            return call.route.group && is != kind::drop_replica &&
-                   refer(
-                       {call.route.group, call.request.head, is_loopback(call.client.from), false},
-                       call.respond);
-        return true;
-    }
-
-    void run_own(admin_call const& call) {
+    void run(route_call const& call) {
         auto const& head = call.request.head;
-        auto const& route = *find_catalog_route(head.path);
+        auto const& route = *call.route.row;
         cataloging::request r;
         if (auto bad = read_catalog_request(route, head.query, call.request.body, r))
             return call.respond(rejection(bad.code == errc::request_too_large ? 413 : 400, bad));
-        if (route.is_change()) return change(call, std::move(r));
-        auto const done = [this, what = r.what, is_local = is_loopback(call.client.from),
+        if (is_change(route)) return change(call, std::move(r));
+        auto const done = [this, what = r.what, is_local = call.is_local(),
                            respond = call.respond](reply const& result) {
             respond(catalog_read_response(what, result, port_.host.status(), is_local));
         };
-        if (r.what == verb::backup) call.hooks->log(call.subject(catalog_request_text(r)));
+        if (r.what == verb::backup)
+            call.port.hooks->log(call.subject(catalog_request_text(*call.route.row, r)));
         if (r.what == verb::status && head.query.empty()) done({.status = catalog_.status()});
         else submit(std::move(r), done);
     }
 
-    void change(admin_call const& call, cataloging::request r) {
+private:
+    static bool is_change(route_row const& row) {
+        return row.is_post() && row.needs == right::admin;
+    }
+    bool is_in_charge() const { return catalog_.status().phase != catalog_phase::none; }
+
+    void change(route_call const& call, cataloging::request r) {
         auto done = [what = r.what, is_plan = r.plan, respond = call.respond,
-                     log = log_change(call, r.plan, catalog_request_text(r))](reply const& result) {
+                     log = log_change(call, r.plan, catalog_request_text(*call.route.row, r))](
+                        reply const& result) {
             auto const a =
                 result.error
                     ? catalog_refusal(result.error, !is_plan)
@@ -105,7 +171,7 @@ private:
 
     // ---- the routes of one group. Each begins with a dry run, whose errors are certain.
 
-    void create(admin_call const& call) {
+    void create(route_call const& call) {
         auto const group = call.route.group;
         creation_request r;
         if (auto bad = read_creation_request(call.request.body, r))
@@ -137,7 +203,7 @@ private:
               true);
     }
 
-    void destroy(admin_call const& call) {
+    void destroy(route_call const& call) {
         auto const group = call.route.group;
         removal_request asked;
         if (auto bad = read_removal_request(call.request.body, false, asked))
@@ -172,32 +238,36 @@ private:
                [done](reply const& found) { done(static_cast<bool>(found.host)); });
     }
 
-    bool refer(misplaced_request const& r, http_responder const& respond) {
-        if (hosting::group_number_max < r.group.value ||
-            port_.host.why_missing(r.group).code != errc::wrong_group || !is_in_charge())
+    bool refer(route_call const& call, bool is_for_machine) {
+        auto const group = call.route.group;
+        if (hosting::group_number_max < group.value ||
+            port_.host.why_missing(group).code != errc::wrong_group || !is_in_charge())
             return false;
-        group_referral to{r.group, may_redirect(r) ? url_target(r.head) : "", port_.has_tls};
+        group_referral to{group,
+                          may_redirect(call, is_for_machine) ? url_target(call.request.head) : "",
+                          port_.has_tls};
         auto const address =
-            r.is_for_machine ? &link_status::client_address : &link_status::admin_address;
-        submit(
-            {verb::locate, group_set::only(r.group).ranges()},
-            [this, to, address, respond, is_local = r.is_local_client](reply const& found) mutable {
-                if (found.error)
-                    return respond(answer_response(catalog_refusal(found.error, false)));
-                auto const own = port_.host.status();
-                to.asked = own.id;
-                to.host = found.host;
-                to.address = visible_link(own, found.host, is_local).*address;
-                respond(referral_response(to));
-            });
+            is_for_machine ? &link_status::client_address : &link_status::admin_address;
+        submit({verb::locate, group_set::only(group).ranges()},
+               [this, to, address, respond = call.respond,
+                is_local = call.is_local()](reply const& found) mutable {
+                   if (found.error)
+                       return respond(answer_response(catalog_refusal(found.error, false)));
+                   auto const own = port_.host.status();
+                   to.asked = own.id;
+                   to.host = found.host;
+                   to.address = visible_link(own, found.host, is_local).*address;
+                   respond(referral_response(to));
+               });
         return true;
     }
     /// An operator's request may mean something else at another host. Some clients send their token
     /// wherever they are redirected (rule: credentials-need-trust).
-    bool may_redirect(misplaced_request const& r) const {
-        return (r.is_for_machine || route_of(r.head, true).is == admin_route::kind::page) &&
-               r.head.count(server_field) == 0 &&
-               (port_.has_tls || port_.trusts_network || r.head.count("Authorization") == 0);
+    bool may_redirect(route_call const& call, bool is_for_machine) const {
+        auto const& head = call.request.head;
+        bool const is_page = call.route.row->path.empty();
+        return (is_for_machine || is_page) && head.count(server_field) == 0 &&
+               (port_.has_tls || port_.trusts_network || head.count("Authorization") == 0);
     }
 
     http_response page(host_status const& own, bool is_local_client) const {
@@ -209,7 +279,7 @@ private:
 
     /// Calls `done` on the strand, unless this object is gone by then.
     void submit(cataloging::request r, callback<reply const&> done) {
-        if (waits_max / (route_of(r.what).is_change() ? 1 : 2) <= waits_.size())
+        if (waits_max / (is_change(route_of(r.what)) ? 1 : 2) <= waits_.size())
             return done(
                 {{errc::queue_full, "too many requests are waiting for the catalog; try again"}});
         auto const id = ++last_wait_;
@@ -239,6 +309,8 @@ private:
     std::uint64_t last_wait_ = 0;
     bool is_finished_ = false;
 };
+
+inline void run_catalog_route(route_call const& call) { on_object<&catalog_service::run>(call); }
 
 }  // namespace quorate::inline v1::service
 

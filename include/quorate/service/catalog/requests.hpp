@@ -6,7 +6,6 @@
 #include <cstddef>
 #include <optional>
 #include <quorate/cataloging/request.hpp>
-#include <quorate/service/admin/openapi.hpp>
 #include <quorate/service/admin/request_json.hpp>
 #include <quorate/service/admin/routes.hpp>
 #include <quorate/service/catalog/payloads.hpp>
@@ -15,95 +14,8 @@
 #include <utility>
 #include <vector>
 
-/// The routes below /v1/catalog, and how their requests are read. Pure.
+/// Reads the requests below /v1/catalog. Pure.
 namespace quorate::inline v1::service {
-
-struct catalog_route {
-    cataloging::verb what;
-    std::string_view path;  ///< after "/v1/"
-    right needs;
-    std::string_view fields;  ///< of a POST, separated by commas; empty for a GET
-    std::size_t required;     ///< the first fields, which must be given
-    char const* summary;
-
-    bool is_post() const { return !fields.empty(); }
-    bool is_change() const { return is_post() && needs == right::admin; }
-    request_fields body() const {
-        return {split_list(fields), required, &json_type_of<payloads::catalog_request>};
-    }
-};
-
-/// In the order of `cataloging::verb`.
-inline constexpr catalog_route catalog_route_table[] = {
-    {cataloging::verb::status, "catalog", right::read, "", 0,
-     "What the catalog's leader last told this host. `from=leader` asks the leader now."},
-    {cataloging::verb::list, "catalog/groups", right::read, "", 0, "Lists the live groups."},
-    {cataloging::verb::backup, "catalog/backup", right::admin, "", 0,
-     "Downloads the catalog's records, without the data of any group."},
-    {cataloging::verb::create, "catalog/create", right::admin, "groups,replicas,hosts,plan", 1,
-     "Records that the groups are to be created."},
-    {cataloging::verb::destroy, "catalog/destroy", right::admin, "groups,force,plan", 1,
-     "Records that the groups are destroyed. Several groups need `force`."},
-    {cataloging::verb::progress, "catalog/progress", right::read, "groups", 1,
-     "Counts those of the groups that are still being created or destroyed."},
-    {cataloging::verb::set_replicas, "catalog/replicas", right::admin, "groups,replicas,plan", 2,
-     "Sets the groups' exact number of replicas; 0 stands for at least the default."},
-    {cataloging::verb::set_hosts, "catalog/hosts", right::admin, "hosts,state,force,plan", 2,
-     "Sets the state of hosts: active, draining or gone."},
-    {cataloging::verb::pause, "catalog/pause", right::admin, "plan", 0,
-     "Pauses all moves and repairs."},
-    {cataloging::verb::resume, "catalog/resume", right::admin, "plan", 0, "Ends a pause."},
-    {cataloging::verb::choose_copy, "catalog/choose", right::admin, "groups,host,force,plan", 2,
-     "Keeps that host's restored or recovered copies of the groups, and deletes all others."},
-    {cataloging::verb::adopt, "catalog/adopt", right::admin, "others,gone,plan", 0,
-     "Creates a catalog for hosts that have none."},
-    {cataloging::verb::rebuild, "catalog/rebuild", right::admin, "others,gone,backup,force,plan", 0,
-     "Replaces a catalog that has lost its quorum."},
-    {cataloging::verb::locate, "catalog/locate", right::read, "", 0,
-     "Finds another host that has a replica of `group`, even without a quorum of the catalog."},
-};
-
-inline catalog_route const& route_of(cataloging::verb what) {
-    return catalog_route_table[static_cast<std::size_t>(what)];
-}
-/// Null if there is none.
-inline catalog_route const* find_catalog_route(std::string_view path) {
-    for (auto const& r : catalog_route_table)
-        if (path.starts_with("/v1/") && path.substr(4) == r.path) return &r;
-    return nullptr;
-}
-
-/// See `catalog_port::route_of`.
-inline admin_route catalog_route_of(std::string const& path) {
-    constexpr std::size_t lists_bytes_max = 256U << 10U;  // scattered groups make a long list
-    auto const* const found = find_catalog_route(path);
-    if (!found) return {};
-    admin_route route{admin_route::kind::catalog, found->needs, found->is_post()};
-    if (found->is_post()) route.body_bytes_max = lists_bytes_max;
-    if (found->what == cataloging::verb::rebuild)
-        route.body_bytes_max = lists_bytes_max + payloads::catalog_backup_bytes_max / 3 * 4;
-    return route;
-}
-
-inline void describe_catalog_routes(admin_openapi& api) {
-    using enum cataloging::verb;
-    for (auto const& r : catalog_route_table) {
-        std::string const path{r.path};
-        if (r.what == status)
-            api.get(path, "catalog", r.summary, json_type_of<payloads::catalog_overview>, "from");
-        else if (r.what == list)
-            api.get(path, "catalog_groups", r.summary, json_type_of<payloads::catalog_groups>);
-        else if (r.what == locate)
-            api.get(path, "catalog_locate", r.summary, json_type_of<payloads::group_location>,
-                    "group");
-        else if (r.what == backup) api.get_file(path, "catalog_backup", r.summary);
-        else
-            api.post(path, r.summary, r.body(),
-                     r.is_change() ? &json_type_of<payloads::catalog_change>
-                                   : &json_type_of<payloads::catalog_progress>,
-                     "catalog_");
-    }
-}
 
 /// Precondition: the ranges ascend.
 inline group_set set_of(std::vector<group_set::range> const& ranges) {
@@ -152,12 +64,12 @@ inline host_state read_host_state(std::string_view text, request_check& checked)
 }
 
 /// The catalog checks the rest. Errors: request_invalid, naming the field; request_too_large.
-inline failure read_catalog_request(catalog_route const& route, std::string_view query,
+inline failure read_catalog_request(route_row const& route, std::string_view query,
                                     std::string_view body, cataloging::request& r) {
-    r = {route.what};
+    r = {cataloging::verb{route.verb}};
     if (!route.is_post()) return read_catalog_query(query, r);
     payloads::catalog_request m;
-    request_check checked{read_request(body, route.body(), m)};
+    request_check checked{read_request(body, route.fields, m)};
     if (checked.bad) return checked.bad;
     r.replicas = m.replicas.value_or(0);
     r.force = m.force.value_or(false);
@@ -179,8 +91,8 @@ inline failure read_catalog_request(catalog_route const& route, std::string_view
 }
 
 /// For a log.
-inline std::string catalog_request_text(cataloging::request const& r) {
-    std::string out{route_of(r.what).path};
+inline std::string catalog_request_text(route_row const& route, cataloging::request const& r) {
+    std::string out{route.path.substr(route_prefix({}).size())};
     if (!r.groups.empty()) out += " " + set_of(r.groups).name();
     if (r.replicas != 0) out += " replicas " + std::to_string(r.replicas);
     constexpr std::size_t listed_max = 256;

@@ -19,6 +19,11 @@
 #include <string>
 #include <utility>
 
+// The routes of hosts, which `quorate::serve` does not compile.
+#if !defined(QUORATE_SEPARATE_SERVICE) || defined(QUORATE_SEPARATE_SERVE)
+#include <quorate/service/machine/host_port.hpp>
+#endif
+
 namespace quorate::inline v1::service {
 
 /// Adds what the flags say to `limits`, except threads, the observer and TLS credentials.

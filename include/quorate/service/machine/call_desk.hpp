@@ -96,7 +96,8 @@ public:
     void write(client_write w, receiver_pointer to, request_label label) {
         auto& c = begin(std::move(to), label, request_kind::write);
         if (auto bad = find_node(c)) return fail(c, std::move(bad));
-        if (nodes_.is_host() && !reserve(c, w.command.size())) return fail(c, lack_of_memory());
+        if (!nodes_.is_default(c.label.group) && !reserve(c, w.command.size()))
+            return fail(c, lack_of_memory());
         c.changes_sessions = w.is != client_write::kind::command;
         // Only the refusal of a write tells whether the cluster's level allows owners.
         bool const has_owner = w.owner && (w.session || w.is == client_write::kind::open_session);
@@ -186,7 +187,8 @@ private:
     /// A node bounds only its own requests and their bytes, so a host's port bounds the sums.
     failure find_node(call& c) const {
         auto const in_flight = calls_.size() - unused_.size();
-        if (nodes_.is_host() && limits_.memory_bytes_max / kept_bytes_max < in_flight)
+        if (!nodes_.is_default(c.label.group) &&
+            limits_.memory_bytes_max / kept_bytes_max < in_flight)
             return lack_of_memory();
         return nodes_.find(c.label.group, c.node);
     }
@@ -329,7 +331,7 @@ private:
     bool retry_without_owner(call& c) {
         auto w = std::exchange(c.without_owner, std::nullopt);
         if (!w) return false;
-        allows_owners_ = allows_owners_ || (!c.error && !nodes_.is_host());
+        allows_owners_ = allows_owners_ || (!c.error && nodes_.is_default(c.label.group));
         if (c.error.code != errc::level_too_low || c.is_late) return false;
         w->command = bytes_of(c.bytes);
         w->caller = c.caller;

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_MACHINE_CLIENT_VIEWS_HPP
 #define QUORATE_SERVICE_MACHINE_CLIENT_VIEWS_HPP
 
+#include <functional>
 #include <optional>
 #include <quorate/hosting/status.hpp>
 #include <quorate/node/announced_address.hpp>
@@ -10,6 +11,7 @@
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/admin/visible_addresses.hpp>
+#include <quorate/service/port/callback.hpp>
 #include <quorate/service/stream/messages.hpp>
 #include <string>
 #include <utility>
@@ -51,6 +53,13 @@ inline view_message client_view(host_status status, cluster_id cluster, std::str
     for (auto const& l : status.links) view.members.push_back({l.id, l.client_address});
     return view;
 }
+
+/// How a port answers a client's request for a view.
+struct view_makers {
+    view_message (*of_node)(node_status const&, std::optional<cluster_view>, bool) = client_view;
+    /// For a request without a group, at a port without a default group. Calls back on any thread.
+    std::function<void(bool is_local_client, callback<view_message>)> of_port{};
+};
 
 }  // namespace quorate::inline v1::service
 

@@ -16,9 +16,9 @@
 #include <quorate/service/admin/request_json.hpp>
 #include <quorate/service/machine/call_desk.hpp>
 #include <quorate/service/machine/client_views.hpp>
-#include <quorate/service/machine/open_server.hpp>
 #include <quorate/service/machine/openapi.hpp>
 #include <quorate/service/machine/options.hpp>
+#include <quorate/service/machine/port_openers.hpp>
 #include <quorate/service/machine/responses.hpp>
 #include <quorate/service/machine/routes.hpp>
 #include <quorate/service/machine/service_metrics.hpp>
@@ -26,6 +26,7 @@
 #include <quorate/service/machine/watch_desk.hpp>
 #include <quorate/service/process/client_limit.hpp>
 #include <quorate/service/stream/server_stream.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -44,58 +45,76 @@ struct session_limit_request {
 /// Executes the routes of a state machine, on the strand of the port that has them.
 class machine_service : public std::enable_shared_from_this<machine_service> {
 public:
-    machine_service(port_executor const& strand, port_owner of, machine_desks desks,
-                    bool needs_credentials, std::vector<std::string> origins,
-                    unsigned unknown_status, std::shared_ptr<program_hooks> const& hooks,
-                    std::shared_ptr<catalog_port const> catalog)
-        : strand_{strand},
-          timer_{strand},
-          owner_{std::move(of)},
+    machine_service(port_context const& port, view_makers views, machine_desks desks,
+                    std::vector<std::string> origins)
+        : owner_{port.owner},
+          strand_{port.strand},
+          timer_{port.strand},
+          views_{std::move(views)},
           desks_{std::move(desks)},
-          route_list_{machine_route_list(machine(), host() != nullptr)},
-          needs_credentials_{needs_credentials},
           origins_{std::move(origins)},
-          unknown_status_{unknown_status},
-          catalog_{std::move(catalog)},
           sessions_{std::make_shared<session_monitor>(
-              desks_.calls, desks_.metrics,
-              [hooks](auto const& line) { hooks->log(line, events::severity::warning); })} {
+              desks_.calls, desks_.metrics, [hooks = port.hooks](auto const& line) {
+                  hooks->log(line, events::severity::warning);
+              })} {
         desks_.calls->on_session_change = [weak = std::weak_ptr{sessions_}](auto... change) {
             if (auto const s = weak.lock()) s->changed(change..., std::chrono::steady_clock::now());
         };
         // The port keeps this object as long as it answers.
-        desks_.metrics->port.answered = [this](auto const& head, auto route, auto const& r,
-                                               auto took) {
-            desks_.metrics->count(route ? *route : counted_route_of(head), r.status, r.error, took);
+        desks_.metrics->port.answered = [this, &port](auto const& head, auto route, auto const& r,
+                                                      auto took) {
+            desks_.metrics->count(route ? *route : counted_route_of(port.routes.match(head), head),
+                                  r.status, r.error, took);
         };
     }
 
-    more_routes routes() {
-        // The port keeps all these functions as long as the first one.
-        return {route_list_,
-                [self = shared_from_this()](auto const&... all) { return self->judge(all...); },
-                [this] { tick_later(); },
-                [this] { desks_.watches->close(); },
-                [this] { close(); },
-                desks_.memory,
-                {desks_.metrics, &desks_.metrics->port}};
+    route_set routes(std::span<route_row const> rows) {
+        return {.rows = rows,
+                .object = shared_from_this(),
+                .start = object_hook<&machine_service::tick_later>,
+                .drain = object_hook<&machine_service::end_watches>,
+                .finish = object_hook<&machine_service::end_watches>,
+                .close = object_hook<&machine_service::close>,
+                .judge = judge,
+                .lacks = lacks};
+    }
+
+    void open_stream(route_call const& call) {
+        if (auto const full = call.respond.begin(long_request::stream))
+            return call.respond(rejection(503, full));
+        std::make_shared<server_stream>(desks_, views_for(call.is_local()), call.request,
+                                        call.respond)
+            ->start();
+    }
+    void describe(route_call const& call) {
+        if (auto const& o = call.port.options; openapi_.empty())
+            openapi_ = openapi_text(call.route.set->rows, machine(), !o.access.empty(),
+                                    call.port.routes.layout, o.unknown_status);
+        call.respond({200, "application/json", openapi_});
+    }
+    void call_node(route_call const& call) {
+        auto const route = machine_route_of(call.route, machine());
+        if (node_calls served; call.port.refer && desks_.calls->nodes().find(route.group, served) &&
+                               call.port.refer(call, true))
+            return;
+        if (auto const bad = submit(route, call.request, call.is_local(), call.respond))
+            call.respond(refusal_response(bad.code, bad.text));
+        if (body_.size() > memory_share::free_bytes) body_ = {};
     }
 
 private:
     machine_operations const& machine() const { return desks_.machine.operations; }
-    host_handle const* host() const { return owner_.host ? &*owner_.host : nullptr; }
 
-    /// For a request that is not for the state machine.
-    std::size_t counted_route_of(http_head const& head) const {
+    /// For a request that `judge` has not seen.
+    std::size_t counted_route_of(route_match const& found, http_head const& head) const {
         if (head.method == "OPTIONS") return service_metrics::other;
-        switch (service::route_of(head, host() != nullptr).is) {
-            case admin_route::kind::unknown: return service_metrics::other;
-            case admin_route::kind::ready: return service_metrics::ready;
-            case admin_route::kind::metrics: return service_metrics::metrics;
-            default: return service_metrics::admin;
-        }
+        if (found.has_bad_group) return service_metrics::admin;
+        if (!found.row || found.set->object.get() == this) return service_metrics::other;
+        if (found.row->method == route_method::probe) return service_metrics::ready;
+        return found.row->path == "/metrics" ? service_metrics::metrics : service_metrics::admin;
     }
 
+    void end_watches() const { desks_.watches->close(); }
     void tick_later() {
         timer_.expires_after(std::clamp<std::chrono::milliseconds>(
             desks_.limits.request_time / 4, std::chrono::milliseconds{1}, std::chrono::seconds{1}));
@@ -116,46 +135,21 @@ private:
         desks_.calls->close();
     }
 
-    std::optional<http_verdict> judge(http_head const& head, http_client const& client,
-                                      http_policy policy) {
-        auto const route = machine_route_of(head.path, machine(), host() != nullptr);
-        if (!route) return std::nullopt;
+    static bool lacks(void* object, route_row const& row) {
+        return bool{why_machine_lacks(row, static_cast<machine_service*>(object)->machine())};
+    }
+    static http_verdict judge(void* object, route_match const& found, http_head const& head,
+                              http_client const& client, http_policy const& of_port) {
+        auto const& self = *static_cast<machine_service*>(object);
+        auto const route = machine_route_of(found, self.machine());
+        auto policy = of_port;
         // Web pages never administer (rule: browsers-only-read).
-        if (route->needs() != right::admin) policy.origins = origins_;
-        auto verdict = judge_machine_request(head, *route, machine(), client, policy);
-        if (route->operation) verdict.body_bytes_max = desks_.limits.body_bytes_max;
-        verdict.route = desks_.metrics->route_of(*route, head);
-        verdict.handler = [this, found = *route, is_local = is_loopback(client.from)](
-                              auto const& r, auto const& respond) {
-            run(found, r, is_local, respond);
-        };
+        if (found.row->needs != right::admin) policy.origins = self.origins_;
+        auto verdict =
+            judge_machine_request(head, *found.row, route, self.machine(), client, policy);
+        if (route.operation) verdict.body_bytes_max = self.desks_.limits.body_bytes_max;
+        verdict.route = self.desks_.metrics->route_of(route, head);
         return verdict;
-    }
-    void run(machine_route const& route, http_request const& r, bool is_local,
-             http_responder const& respond) {
-        if (desks_.drain->is_draining()) {
-            respond(rejection(503, shutting_down()));
-        } else if (route.is == machine_route::kind::stream) {
-            if (auto const full = respond.begin(long_request::stream))
-                respond(rejection(503, full));
-            else std::make_shared<server_stream>(desks_, views_for(is_local), r, respond)->start();
-        } else if (route.is == machine_route::kind::openapi) {
-            if (openapi_.empty())
-                openapi_ =
-                    openapi_text(machine(), needs_credentials_, host() != nullptr, unknown_status_);
-            respond({200, "application/json", openapi_});
-        } else if (!refer({route.group, r.head, is_local, true}, respond)) {
-            if (auto const bad = submit(route, r, is_local, respond))
-                respond(refusal_response(bad.code, bad.text));
-        }
-        if (body_.size() > memory_share::free_bytes) body_ = {};
-    }
-
-    /// See `catalog_port::refer`.
-    bool refer(misplaced_request const& r, http_responder const& respond) const {
-        node_calls served;
-        return catalog_ && r.group && desks_.calls->nodes().find(r.group, served) &&
-               catalog_->refer(r, respond);
     }
 
     /// Nothing reaches the node unless the whole request is well-formed.
@@ -245,19 +239,16 @@ private:
         }
         BOOST_CATCH_END
     }
-    /// Calls `f(node_handle)` with the node of a group that clients may use, or returns why not.
-    template <class F>
-    failure with_node(group_id group, F f) const {
+    /// Gets the node of a group that clients may use.
+    failure find_node(group_id group, node_handle& node) const {
         node_calls served;
         if (auto bad = desks_.calls->nodes().find(group, served)) return bad;
-        auto const node = owner_.find(group);
-        if (!node) return owner_.why_missing(group);
-        f(*node);
-        return {};
+        return owner_->find(group, node);
     }
     std::string leader_for(group_id group, bool is_local_client) const {
-        std::string address;
-        with_node(group, [&](auto const& node) { address = node.status().leader_client_address; });
+        node_handle node;
+        if (find_node(group, node)) return "";
+        auto const address = node.status().leader_client_address;
         return is_dialable(address) && (is_local_client || !is_loopback(address)) ? address : "";
     }
 
@@ -267,44 +258,76 @@ private:
                 view.has_sessions = self->machine().has_sessions;
                 boost::asio::post(self->strand_, [done, view = std::move(view)] { done(view); });
             };
-            if (host() && !group) return view_host(is_local, std::move(give)), failure{};
-            return with_node(group,
-                             [&](auto const& node) { view_node(node, is_local, std::move(give)); });
+            if (!group && views_.of_port) {
+                views_.of_port(is_local, std::move(give));
+                return failure{};
+            }
+            node_handle node;
+            if (auto bad = find_node(group, node)) return bad;
+            node.run(
+                {}, [make = views_.of_node, is_local, status = node.status, give = std::move(give)](
+                        cluster_answer a) { give(make(status(), std::move(a.view), is_local)); });
+            return failure{};
         };
     }
-    // These two call `give` on the node's executor. It keeps this object alive.
-    template <class Give>
-    void view_host(bool is_local, Give give) const {
-        desks_.calls->nodes().ping_host([this, is_local, give = std::move(give)](auto const& own) {
-            give(client_view(host()->status(), host()->cluster, own, is_local));
-        });
-    }
-    template <class Give>
-    void view_node(node_handle const& node, bool is_local, Give give) const {
-        node.run({},
-                 [this, is_local, status = node.status, give = std::move(give)](cluster_answer a) {
-                     give(host() ? replica_view(status(), std::move(a.view), is_local)
-                                 : client_view(status(), std::move(a.view), is_local));
-                 });
-    }
 
+    owner_pointer owner_;  ///< comes first, as in `port_context`
     port_executor strand_;
     boost::asio::steady_timer timer_;
-    port_owner owner_;
+    view_makers views_;
     machine_desks desks_;
-    std::string route_list_;
-    bool needs_credentials_;
     std::vector<std::string> origins_;
-    unsigned unknown_status_;
-    std::shared_ptr<catalog_port const> catalog_;  ///< may be null
     std::shared_ptr<session_monitor> sessions_;
     bool is_closed_ = false;
     writer body_;          ///< the command or query of the present request
     std::string openapi_;  ///< made when it is first asked for
 };
 
-inline failure open_machine_port(port_owner owner, served_nodes nodes, machine_table const& machine,
-                                 server_options o, opened_port& out) {
+constexpr route_row machine_row(machine_route::kind is, route_row row) {
+    row.verb = static_cast<std::uint8_t>(is);
+    return row;
+}
+
+inline constexpr route_row machine_routes[] = {
+    machine_row(machine_route::kind::command,
+                {route_scope::node, route_method::post, "commands/{name}", right::write,
+                 on_object<&machine_service::call_node>, "Proposes a command.", "command"}),
+    machine_row(machine_route::kind::query,
+                {route_scope::node, route_method::post, "queries/{name}", right::read,
+                 on_object<&machine_service::call_node>,
+                 "Reads the state, linearizably unless one of the query parameters is given. They "
+                 "exclude each other.",
+                 "query"}),
+    machine_row(machine_route::kind::open_session,
+                {route_scope::node, route_method::post, "sessions", right::write,
+                 on_object<&machine_service::call_node>,
+                 "Opens a session, in which each write is applied at most once.", "open_session"}),
+    machine_row(machine_route::kind::close_session,
+                {route_scope::node, route_method::post, "sessions/close", right::write,
+                 on_object<&machine_service::call_node>, "Closes a session.", "close_session"}),
+    machine_row(machine_route::kind::set_session_limit,
+                {route_scope::node, route_method::post, "sessions/limit", right::admin,
+                 on_object<&machine_service::call_node>, "Sets the maximum number of sessions.",
+                 "limit_sessions", nullptr,
+                 request_fields{"limit", 1, &json_type_of<session_limit_request>}}),
+    machine_row(machine_route::kind::time,
+                {route_scope::node, route_method::get, "time", right::read,
+                 on_object<&machine_service::call_node>,
+                 "Estimates the time of the replicated clock, in nanoseconds. Subtract it from a "
+                 "deadline to display the time that is left, but do not count a lease with it.",
+                 "time"}),
+    machine_row(machine_route::kind::stream, {route_scope::port, route_method::upgrade, stream_path,
+                                              right::read, on_object<&machine_service::open_stream>,
+                                              "Switches to the protocol of the C++ client."}),
+    machine_row(machine_route::kind::openapi,
+                {route_scope::port, route_method::get, "/v1/openapi.json", right::read,
+                 on_object<&machine_service::describe>,
+                 "Describes the state machine's routes in OpenAPI 3.1."}),
+};
+
+template <class>
+failure open_machine_port(port_setup const& setup, view_makers views, served_nodes nodes,
+                          machine_table const& machine, server_options o, opened_port& out) {
     http_limits http{.head_bytes_max = o.limits.head_bytes_max,
                      .head_time = o.limits.head_time,
                      .idle_time = o.limits.idle_time,
@@ -317,13 +340,12 @@ inline failure open_machine_port(port_owner owner, served_nodes nodes, machine_t
     for (auto const& origin : o.origins)
         if (auto bad = refuse_origin(origin); !bad.empty())
             return {errc::option_invalid, "server_options::origins: " + bad};
-    auto const for_links = o.catalog && o.limits.connections_max == 0 ? o.catalog->descriptors : 0;
+    auto const for_links = o.limits.connections_max == 0 ? setup.link_descriptors : 0;
     if (auto bad = limit_clients(o.limits.connections_max, open_files_limit(),
                                  reserved_descriptors({}, for_links), http.connections_max,
                                  "server_limits::connections_max");
         !bad.empty())
         return {errc::option_invalid, std::move(bad)};
-    bool const needs_credentials = !o.access.empty();
     auto const metrics = std::make_shared<service_metrics>(machine.operations);
     metrics->connections_limit = http.connections_max;
     metrics->watches_limit = std::min<std::size_t>(
@@ -346,32 +368,29 @@ inline failure open_machine_port(port_owner owner, served_nodes nodes, machine_t
                           .hints = std::move(o.hints),
                           .unknown_status = o.unknown_status,
                           .catalog = std::move(o.catalog)};
-    auto const admin = std::make_shared<admin_service>(owner, std::move(options));
+    auto const admin = std::make_shared<admin_service>(setup.owner, std::move(options));
     auto const& strand = admin->strand();
     auto const desk = std::make_shared<call_desk>(strand, std::move(nodes), machine, o.limits);
-    machine_desks desks{machine,
-                        o.limits,
-                        std::make_shared<client_memory>(strand, o.limits.memory_bytes_max),
-                        desk,
-                        std::make_shared<watch_desk>(strand, desk, o.limits),
-                        metrics,
-                        admin->drain()};
-    auto const service = std::make_shared<machine_service>(
-        strand, std::move(owner), std::move(desks), needs_credentials, std::move(o.origins),
-        o.unknown_status, admin->hooks(), admin->catalog());
-    if (auto bad = admin->open(service->routes())) return bad;
+    machine_desks const desks{machine,
+                              o.limits,
+                              std::make_shared<client_memory>(strand, o.limits.memory_bytes_max),
+                              desk,
+                              std::make_shared<watch_desk>(strand, desk, o.limits),
+                              metrics,
+                              admin->drain()};
+    auto& port = admin->context();
+    auto const service =
+        std::make_shared<machine_service>(port, std::move(views), desks, std::move(o.origins));
+    port.routes.sets.push_back(service->routes(machine_routes));
+    if (auto bad = admin->open(setup, desks.memory, {metrics, &metrics->port})) return bad;
     out = admin->controls();
     return {};
 }
-template <class>
-failure open_server_port(node_handle node, served_nodes nodes, machine_table const& machine,
+template <class Unused>
+failure open_server_port(node_handle const& node, served_nodes nodes, machine_table const& machine,
                          server_options options, opened_port& out) {
-    return open_machine_port(std::move(node), std::move(nodes), machine, std::move(options), out);
-}
-template <class>
-failure open_server_port(host_handle host, served_nodes nodes, machine_table const& machine,
-                         server_options options, opened_port& out) {
-    return open_machine_port(std::move(host), std::move(nodes), machine, std::move(options), out);
+    return open_machine_port<Unused>(setup_of(node), {}, std::move(nodes), machine,
+                                     std::move(options), out);
 }
 
 }  // namespace quorate::inline v1::service

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/error_category.hpp>
@@ -71,11 +72,14 @@ struct served_nodes {
     /// Gets the node of a group, which must not outlive this function. Called on the port's strand.
     /// Errors: wrong_group, and not_running while the replica cannot take requests.
     std::function<failure(group_id, node_calls&)> find;
+    std::optional<group_id> default_group{};  ///< for requests that name no group
     /// Only for a host. Calls back once the host's strand has responded, with the client address
     /// that the host has announced.
     std::function<void(callback<std::string>)> ping_host{};
 
-    bool is_host() const { return static_cast<bool>(ping_host); }
+    bool is_default(group_id group) const {
+        return default_group && (!group || group == *default_group);
+    }
 };
 
 }  // namespace quorate::inline v1::service

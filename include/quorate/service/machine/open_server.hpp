@@ -7,7 +7,6 @@
 #include <quorate/driver/calls/engine.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/admin/group_path.hpp>
-#include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/make_handle.hpp>
 #include <quorate/service/admin/ports.hpp>
 #include <quorate/service/machine/make_calls.hpp>
@@ -35,8 +34,8 @@ template <class Policies>
         return {};
     };
     return service::open_and_announce(handle, options, true, out, [&] {
-        return service::open_server_port(handle, {std::move(find)}, machine, std::move(options),
-                                         out);
+        return service::open_server_port(handle, {std::move(find), handle.group}, machine,
+                                         std::move(options), out);
     });
 }
 

@@ -16,6 +16,7 @@
 #include <quorate/service/json/value_writer.hpp>
 #include <quorate/service/json/writer.hpp>
 #include <quorate/service/machine/operation.hpp>
+#include <quorate/service/machine/routes.hpp>
 #include <span>
 #include <string>
 #include <string_view>
@@ -31,21 +32,20 @@ enum class openapi_route : std::uint8_t { ready, query, write, command };
 /// A status that is not a success.
 struct openapi_error {
     unsigned status;
-    openapi_route from;  ///< the first kind of route that has it
-    std::string_view description;
+    openapi_route from;            ///< the first kind of route that has it
+    std::string_view description;  ///< empty if `route_layout` has it
 };
 
 inline constexpr auto openapi_errors = [] {
     using enum openapi_route;
     return std::to_array<openapi_error>({
-        {307, query,
-         "Rejected: this host lacks the group. Send the request to the header Location."},
+        {307, query, {}},
         {400, ready, "Rejected: the request is malformed. Correct the field that `text` names."},
         {401, query, "Rejected: send a token or certificate that is in the server's access file."},
         {403, ready,
          "Rejected: the caller lacks the right or does not own the session, or the request has a "
          "Host or an Origin that the server does not allow. `text` says which."},
-        {404, query, "Rejected: this server has no such route. Check the path."},
+        {404, query, {}},
         {405, ready, "Rejected: use a method that the header Allow names."},
         {408, ready, "Rejected: the request did not arrive in time. Send it again."},
         {409, query,
@@ -80,36 +80,29 @@ inline bool has_wide_integers(json_type const& type) {
 class openapi_writer {
 public:
     /// `machine` must outlive this.
-    openapi_writer(machine_operations const& machine, bool needs_credentials, bool is_host,
-                   unsigned unknown_status)
+    openapi_writer(machine_operations const& machine, bool needs_credentials,
+                   route_layout const& layout, unsigned unknown_status)
         : machine_{machine},
           needs_credentials_{needs_credentials},
-          is_host_{is_host},
+          layout_{layout},
           unknown_status_{unknown_status} {}
 
     /// Call it once.
-    std::string write() {
+    std::string write(std::span<route_row const> rows) {
         out_.begin_object().field("openapi", "3.1.0").key("info").begin_object();
         out_.field("title", machine_.name).field("version", "1");
-        auto const subject =
-            is_host_
-                ? "Many groups of a replicated state machine; every host that has a replica of "
-                  "a group serves its routes. Sessions and positions belong to one group."
-                : "A replicated state machine; every member of the cluster serves these routes.";
         out_.field(
             "description",
             codecs::concat(
-                {subject,
+                {layout_.description,
                  " A write is applied, rejected or unknown, as the field `outcome` of its answer "
                  "shows. An answer without that field, or no answer, means unknown. Only a "
                  "session prevents a write from being applied twice."}));
         out_.end_object();
         if (needs_credentials_) out_.key("security").literal(R"([{"bearer":[]}])");
         out_.key("paths").begin_object();
-        for (auto const& command : machine_.commands) write_command(command);
-        for (auto const& query : machine_.queries) write_query(query);
-        if (machine_.has_sessions) write_session_routes();
-        if (machine_.has_time) write_time();
+        for (auto const& row : rows)
+            if (!why_machine_lacks(row, machine_)) write_route(row);
         auto const rejected = error_schema(
             "rejected", R"({"type":"string","enum":["busy","too_early","other_command",)"
                         R"("given_up","not_owner"]})");
@@ -136,7 +129,7 @@ private:
         openapi_route is;
         std::string path;  ///< below /v1/ or a group; its first segment is the route's tag
         std::string id;
-        std::string_view description;
+        std::string description;
         std::span<parameter const> parameters;
         std::string body;
         std::string result;
@@ -158,7 +151,41 @@ private:
         R"({"type":"string","enum":["numbers","text"],"default":"numbers"})",
         "`text` writes the 64-bit integers of the result as strings, for JavaScript.", false};
 
-    void write_command(machine_operation const& command) {
+    static std::string describe(route_row const& row, char const* end = ".") {
+        return codecs::concat({row.summary, " Needs the right `", to_string(row.needs), "`", end});
+    }
+    void write_route(route_row const& row) {
+        using kind = machine_route::kind;
+        parameter const closed[] = {
+            {"Quorate-Session", "header", id_schema, "The session to close.", true}};
+        post_route r{openapi_route::write,
+                     std::string{row.path},
+                     std::string{row.id},
+                     describe(row),
+                     {},
+                     empty_schema,
+                     null_schema};
+        switch (kind{row.verb}) {
+            case kind::command:
+                for (auto const& command : machine_.commands) write_command(row, command);
+                return;
+            case kind::query:
+                for (auto const& query : machine_.queries) write_query(row, query);
+                return;
+            case kind::time: return write_time(row);
+            case kind::stream:
+            case kind::openapi: return;
+            case kind::open_session: r.result = object({{"session", id_schema}}); break;
+            case kind::close_session: r.parameters = closed; break;
+            case kind::set_session_limit:
+                r.body =
+                    R"({"type":"object","required":["limit"],"additionalProperties":false,)"
+                    R"("properties":{"limit":{"type":"integer","minimum":1,"maximum":1048576}}})";
+        }
+        write_post(r);
+    }
+
+    void write_command(route_row const& row, machine_operation const& command) {
         parameter const all[] = {
             {"Quorate-Session", "header", id_schema, "A session that this caller has opened."},
             {"Quorate-Number", "header",
@@ -166,15 +193,14 @@ private:
              "Needed with Quorate-Session: 1 for the first write, and then one more after each "
              "applied write. A repeated write has the same number, and gets the first result."},
             integers_field};
-        write_post({openapi_route::command, command.path("commands"), id_of("command", command),
-                    "Proposes a command. Needs the right `write`, unless the state machine asks "
-                    "for another.",
+        write_post({openapi_route::command, command.path("commands"), id_of(row, command),
+                    describe(row, ", unless the state machine asks for another."),
                     std::span{all}.subspan(machine_.has_sessions ? 0 : 2),
                     schemas_.schema(*command.input, json_schema_for::input),
                     result_schema(command.output)});
     }
 
-    void write_query(machine_operation const& query) {
+    void write_query(route_row const& row, machine_operation const& query) {
         parameter const all[] = {
             {"at_least", "query", id_schema,
              "The `position` of an earlier response. The server reads its own state as soon as "
@@ -188,44 +214,15 @@ private:
              "`wait=SECONDS` is the time limit of a query with `unlike`. After that time, the "
              "answer may be unchanged."},
             integers_field};
-        write_post({openapi_route::query, query.path("queries"), id_of("query", query),
-                    "Reads the state, linearizably unless one of the query parameters is given. "
-                    "They exclude each other. Needs the right `read`.",
+        write_post({openapi_route::query, query.path("queries"), id_of(row, query), describe(row),
                     all, schemas_.schema(*query.input, json_schema_for::input),
                     result_schema(query.output)});
     }
 
-    void write_session_routes() {
-        parameter const closed[] = {
-            {"Quorate-Session", "header", id_schema, "The session to close.", true}};
-        write_post({openapi_route::write,
-                    "sessions",
-                    "open_session",
-                    "Opens a session, in which each write is applied at most once. Needs the right "
-                    "`write`.",
-                    {},
-                    empty_schema,
-                    object({{"session", id_schema}})});
-        write_post({openapi_route::write, "sessions/close", "close_session",
-                    "Closes a session. Needs the right `write`.", closed, empty_schema,
-                    null_schema});
-        write_post({openapi_route::write,
-                    "sessions/limit",
-                    "limit_sessions",
-                    "Sets the maximum number of sessions. Needs the right `admin`.",
-                    {},
-                    R"({"type":"object","required":["limit"],"additionalProperties":false,)"
-                    R"("properties":{"limit":{"type":"integer","minimum":1,"maximum":1048576}}})",
-                    null_schema});
-    }
-
-    void write_time() {
-        begin_path("time");
-        out_.key("get").begin_object().field("operationId", "time");
-        out_.field("description",
-                   "Estimates the time of the replicated clock, in nanoseconds. Subtract it from a "
-                   "deadline to display the time that is left, but do not count a lease with it. "
-                   "Needs the right `read`.");
+    void write_time(route_row const& row) {
+        begin_path(row.path);
+        out_.key("get").begin_object().field("operationId", row.id);
+        out_.field("description", describe(row));
         write_parameters({&integers_field, 1});
         out_.key("responses").begin_object();
         auto const time = any_of(R"({"type":"integer","format":"int64","minimum":0})",
@@ -278,7 +275,7 @@ private:
     }
 
     bool applies(openapi_error const& e) const {
-        return (e.status != 401 || needs_credentials_) && (e.status != 307 || is_host_);
+        return (e.status != 401 || needs_credentials_) && !description_of(e).empty();
     }
     unsigned status_of(openapi_error const& e) const {
         return e.status == unknown_outcome_status ? unknown_status_ : e.status;
@@ -287,16 +284,14 @@ private:
         return status_of(e) == e.status ? codecs::concat({"status-", e.status}) : "status-unknown";
     }
     std::string_view description_of(openapi_error const& e) const {
-        return is_host_ && e.status == 404
-                   ? "Rejected: this host has no replica of the group (`wrong_group`), so ask "
-                     "another host; or it has no such route."
-                   : e.description;
+        if (e.status == 307) return layout_.redirect;
+        return e.status == 404 ? layout_.not_found : e.description;
     }
 
     /// `path` is below /v1/ or a group.
-    void begin_path(std::string const& path) {
-        out_.key((is_host_ ? "/v1/groups/{group}/" : "/v1/") + path).begin_object();
-        if (is_host_) write_parameters({&group_number, 1});
+    void begin_path(std::string_view path) {
+        out_.key(codecs::concat({layout_.node_prefix, path})).begin_object();
+        if (split_group_path(layout_.node_prefix)) write_parameters({&group_number, 1});
     }
     void write_post(post_route const& r) {
         begin_path(r.path);
@@ -381,7 +376,8 @@ private:
     }
 
     /// "command_add". Generators make function names of these, so they are identifiers in ASCII.
-    std::string id_of(std::string stem, machine_operation const& operation) {
+    std::string id_of(route_row const& row, machine_operation const& operation) {
+        std::string stem{row.id};
         if (!operation.name.empty()) stem += '_';
         for (char const c : operation.name)
             stem += is_json_name_character(c) && is_identifier_character(c) ? c : '_';
@@ -393,19 +389,18 @@ private:
 
     machine_operations const& machine_;
     bool needs_credentials_;
-    bool is_host_;
+    route_layout layout_;
     unsigned unknown_status_;
     json_writer out_;
     json_components schemas_{"#/components/schemas/"};
     std::vector<std::string> ids_;
 };
 
-/// The OpenAPI 3.1 description of a service. `needs_credentials`: it has an access file. `is_host`:
-/// its routes name a group. Pure.
-inline std::string openapi_text(machine_operations const& machine, bool needs_credentials,
-                                bool is_host = false,
+/// The OpenAPI 3.1 description of a service. `needs_credentials`: it has an access file. Pure.
+inline std::string openapi_text(std::span<route_row const> rows, machine_operations const& machine,
+                                bool needs_credentials, route_layout const& layout = {},
                                 unsigned unknown_status = unknown_outcome_status) {
-    return openapi_writer{machine, needs_credentials, is_host, unknown_status}.write();
+    return openapi_writer{machine, needs_credentials, layout, unknown_status}.write(rows);
 }
 
 }  // namespace quorate::inline v1::service

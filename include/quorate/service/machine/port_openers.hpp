@@ -24,19 +24,24 @@ namespace quorate::inline v1::service {
 struct node_handle;
 struct host_handle;
 struct served_nodes;
+struct port_setup;
+struct view_makers;
 
 /// Open the port of a `server`. They are templates for the reason that admin/ports.hpp gives, and
-/// are defined in machine_service.hpp.
+/// are defined in machine_service.hpp, and for a host in host_port.hpp.
 template <class = void>
-failure open_server_port(node_handle node, served_nodes nodes, machine_table const& machine,
+failure open_machine_port(port_setup const& setup, view_makers views, served_nodes nodes,
+                          machine_table const& machine, server_options o, opened_port& out);
+template <class = void>
+failure open_server_port(node_handle const& node, served_nodes nodes, machine_table const& machine,
                          server_options options, opened_port& out);
 template <class = void>
-failure open_server_port(host_handle host, served_nodes nodes, machine_table const& machine,
+failure open_server_port(host_handle const& host, served_nodes nodes, machine_table const& machine,
                          server_options options, opened_port& out);
 
 /// Points to an overload of `open_server_port`.
 template <class Handle>
-using port_opener = failure (*)(Handle, served_nodes, machine_table const&, server_options,
+using port_opener = failure (*)(Handle const&, served_nodes, machine_table const&, server_options,
                                 opened_port&);
 
 /// Opens that port for a node, and announces its address to the other members. See `server`.

@@ -13,6 +13,7 @@
 #include <quorate/machines/session_table.hpp>
 #include <quorate/node/position.hpp>
 #include <quorate/service/admin/group_path.hpp>
+#include <quorate/service/admin/routes.hpp>
 #include <quorate/service/http/guard.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/json/options.hpp>
@@ -46,20 +47,8 @@ struct machine_route {
     machine_operation const* operation = nullptr;
     group_id group{};  ///< none unless the path is below /v1/groups/ID/
 
-    bool is_post() const { return is != kind::stream && is != kind::openapi && is != kind::time; }
     bool is_read() const { return is == kind::query || is == kind::time; }
-    right needs() const {
-        if (is == kind::set_session_limit) return right::admin;
-        return is_post() && is != kind::query ? right::write : right::read;
-    }
 };
-
-/// The beginning of the list of routes that a response with status 404 has.
-inline std::string machine_route_list(machine_operations const& machine, bool is_host) {
-    std::string const base = is_host ? "/v1/groups/ID/" : "/v1/";
-    return base + "commands/NAME, " + base + "queries/NAME, " + base + "sessions, " +
-           (machine.has_time ? base + "time, " : "") + "/v1/openapi.json, ";
-}
 
 /// Whether the segment of a path is this name. Clients write the bytes of a name that is not ASCII
 /// as in "%C3".
@@ -75,35 +64,20 @@ inline bool spells_name(std::string_view segment, std::string_view name) {
     return segment.empty();
 }
 
-/// Nothing if the path is none of these routes. On a host, the routes of a machine need a group.
-inline std::optional<machine_route> machine_route_of(std::string_view path,
-                                                     machine_operations const& machine,
-                                                     bool is_host = false) {
+/// Precondition: the row is one of `machine_routes`.
+inline machine_route machine_route_of(route_match const& found, machine_operations const& machine) {
     using enum machine_route::kind;
-    if (path == stream_path) return machine_route{stream};
-    if (path == "/v1/openapi.json") return machine_route{openapi};
-    constexpr std::string_view version = "/v1/";
-    auto const split = split_group_path(path);
-    if (split ? !split->group : is_host || !path.starts_with(version)) return std::nullopt;
-    auto const group = split ? split->group : group_id{};
-    path = split ? split->rest : path.substr(version.size());
-    auto const below = [path, group](std::string_view base, machine_route::kind is,
-                                     std::span<machine_operation const> all) {
-        if (!path.starts_with(base)) return std::optional<machine_route>{};
-        auto name = path.substr(base.size());
-        if (!name.empty() && !name.starts_with('/')) return std::optional<machine_route>{};
-        name.remove_prefix(name.empty() ? 0 : 1);
-        auto const found =
-            std::ranges::find_if(all, [name](auto const& o) { return spells_name(name, o.name); });
-        return std::optional{machine_route{is, found == all.end() ? nullptr : &*found, group}};
-    };
-    if (auto const route = below("commands", command, machine.commands)) return route;
-    if (auto const route = below("queries", query, machine.queries)) return route;
-    if (path == "sessions") return machine_route{open_session, nullptr, group};
-    if (path == "sessions/close") return machine_route{close_session, nullptr, group};
-    if (path == "sessions/limit") return machine_route{set_session_limit, nullptr, group};
-    if (path == "time") return machine_route{machine_route::kind::time, nullptr, group};
-    return std::nullopt;
+    machine_route::kind const is{found.row->verb};
+    if (is == command || is == query)
+        for (auto const& o : is == command ? machine.commands : machine.queries)
+            if (spells_name(found.name, o.name)) return {is, &o, found.group};
+    return {is, nullptr, found.group};
+}
+
+/// Why this machine lacks a row of `machine_routes`.
+inline failure why_machine_lacks(route_row const& row, machine_operations const& machine) {
+    if (!machine.has_sessions && row.path.starts_with("sessions")) return lack_of_sessions();
+    return !machine.has_time && row.path == "time" ? lack_of_time() : failure{};
 }
 
 /// What the header fields and the query string of a request say.
@@ -252,6 +226,7 @@ inline std::optional<http_response> refuse_upgrade(http_head const& head) {
 }
 
 inline std::optional<http_response> refuse_machine_request(http_head const& head,
+                                                           route_row const& row,
                                                            machine_route const& route,
                                                            machine_operations const& machine) {
     using enum machine_route::kind;
@@ -259,17 +234,8 @@ inline std::optional<http_response> refuse_machine_request(http_head const& head
         return no_such_operation(head, route.group, "commands", machine.commands);
     if (route.is == query && !route.operation)
         return no_such_operation(head, route.group, "queries", machine.queries);
-    if ((route.is == open_session || route.is == close_session || route.is == set_session_limit) &&
-        !machine.has_sessions)
-        return rejection(404, lack_of_sessions());
-    if (route.is == machine_route::kind::time && !machine.has_time)
-        return rejection(404, lack_of_time());
-    bool const takes_head = !route.is_post() && route.is != stream;
-    std::string_view const allowed = route.is_post() ? "POST" : takes_head ? "GET, HEAD" : "GET";
-    if (takes_head ? !head.is_get() : head.method != allowed)
-        return rejection(405,
-                         {errc::request_invalid, head.path + " takes only " + std::string{allowed}},
-                         "Allow: " + std::string{allowed} + "\r\n");
+    if (auto const bad = why_machine_lacks(row, machine)) return rejection(404, bad);
+    if (auto refusal = refuse_method(row, head)) return refusal;
     if (route.is == stream) return refuse_upgrade(head);
     if (auto const coding = head.field("Content-Encoding");
         !coding.empty() && !same_word(coding, "identity"))
@@ -280,11 +246,12 @@ inline std::optional<http_response> refuse_machine_request(http_head const& head
 
 /// The verdict on a request for one of these routes. A command's own right is checked later, since
 /// it depends on the body.
-inline http_verdict judge_machine_request(http_head const& head, machine_route const& route,
+inline http_verdict judge_machine_request(http_head const& head, route_row const& row,
+                                          machine_route const& route,
                                           machine_operations const& machine,
                                           http_client const& client, http_policy const& policy) {
-    auto verdict = check_request(head, route.needs(), client, policy);
-    if (!verdict.answer) verdict.answer = refuse_machine_request(head, route, machine);
+    auto verdict = check_request(head, row.needs, client, policy);
+    if (!verdict.answer) verdict.answer = refuse_machine_request(head, row, route, machine);
     return verdict;
 }
 

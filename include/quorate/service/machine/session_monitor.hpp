@@ -32,17 +32,17 @@ public:
 
     /// See `call_desk::on_session_change`.
     void changed(group_id group, session_outcome outcome, clock::time_point now) {
-        bool const is_host = calls_->nodes().is_host();
-        if (is_host && changed_.size() < groups_max) changed_.insert(group);
+        bool const needs_name = !calls_->nodes().is_default(group);
+        if (needs_name && changed_.size() < groups_max) changed_.insert(group);
         if (outcome != session_outcome::busy) return;
         metrics_->refused_sessions.add();
         if (now < next_log_at_) return;
         next_log_at_ = now + std::chrono::minutes{1};
         auto const number = std::to_string(group.value);
-        log_("new sessions" + (is_host ? " of group " + number : "") +
+        log_("new sessions" + (needs_name ? " of group " + number : "") +
              " are refused: their limit is reached, and all were used in the last minute. Make "
              "clients close their sessions, or run `quoratectl " +
-             (is_host ? "--group " + number + " " : "") + "limit-sessions N`");
+             (needs_name ? "--group " + number + " " : "") + "limit-sessions N`");
     }
     /// Call it periodically. It reads local state once a second, and wakes no group.
     void sample(clock::time_point now) {

@@ -3,13 +3,12 @@
 #ifndef QUORATE_SERVICE_PROCESS_OPERATOR_PORTS_HPP
 #define QUORATE_SERVICE_PROCESS_OPERATOR_PORTS_HPP
 
-#include <functional>
 #include <optional>
 #include <quorate/admin_server.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/observers/metrics.hpp>
-#include <quorate/service/admin/readiness.hpp>
 #include <quorate/service/port/certificate_metrics.hpp>
+#include <quorate/service/process/monitor_port.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/server_process.hpp>
 #include <quorate/service/process/standard_flags.hpp>
@@ -22,13 +21,6 @@ namespace quorate::inline v1::service {
 /// come up is worth watching. The node and the process must outlive this object.
 class operator_ports {
 public:
-    operator_ports() = default;
-    operator_ports(operator_ports const&) = delete;
-    operator_ports& operator=(operator_ports const&) = delete;
-    ~operator_ports() {
-        if (monitors_.close) monitors_.close();
-    }
-
     /// Opens the ports whose flags were given, logs their addresses, and adds the admin port's
     /// files to those that SIGHUP reloads. `admin` comes from `admin_options_of`, and its
     /// `more_metrics` appear on both ports. Blocks. Errors: those of `admin_server`.
@@ -41,7 +33,8 @@ public:
                 put_port_certificate(out, "admin", now());
                 return out.take() + (more ? more() : "");
             };
-        if (auto bad = open_for_monitors(process, n.get_executor(), status, admin.more_metrics))
+        if (auto bad =
+                monitors_.open_for_monitors(process, n.get_executor(), status, admin.more_metrics))
             return bad;
         if (process.options().admin.empty()) return {};
         bool const has_tls{admin.tls};
@@ -58,35 +51,8 @@ public:
         return {};
     }
 
-    /// Opens only the port of `--metrics`, if that was given. It has no other routes, whatever
-    /// `--admin` has: it is often open to other hosts.
-    failure open_for_monitors(server_process& process, boost::asio::any_io_executor const& executor,
-                              std::function<node_status()> const& status,
-                              std::function<std::string()> more) {
-        auto const metrics = [&process, status, more = std::move(more)] {
-            return to_prometheus(process.records.numbers, status()) + (more ? more() : "");
-        };
-        return open_for_monitors(process, executor, {metrics, [status](bool for_clients) {
-                                                         return why_probe_fails(status(),
-                                                                                for_clients);
-                                                     }});
-    }
-    /// The same with any answers. `why_unfit` is called only while the process serves.
-    failure open_for_monitors(server_process& process, boost::asio::any_io_executor const& executor,
-                              monitor_answers answers) {
-        auto const& address = process.options().metrics;
-        if (address.empty()) return {};
-        answers.why_unfit = [&process, why = std::move(answers.why_unfit)](bool for_clients) {
-            auto const& stopped = process.why_stopped();
-            return stopped.empty() ? why(for_clients) : stopped;
-        };
-        auto bad = open_metrics_port(executor, "--metrics", address, std::move(answers), monitors_);
-        if (!bad) process.log().info("metrics at http://" + monitors_.address + "/metrics");
-        return bad;
-    }
-
 private:
-    opened_port monitors_;
+    monitor_port monitors_;
     std::optional<admin_server> admin_;
 };
 

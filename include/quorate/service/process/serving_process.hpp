@@ -11,8 +11,8 @@
 #include <quorate/service/admin/ports.hpp>
 #include <quorate/service/process/client_limit.hpp>
 #include <quorate/service/process/host_facts.hpp>
+#include <quorate/service/process/monitor_port.hpp>
 #include <quorate/service/process/node_setup.hpp>
-#include <quorate/service/process/operator_ports.hpp>
 #include <quorate/service/process/serve_flags.hpp>
 #include <quorate/service/process/server_process.hpp>
 #include <quorate/service/process/worker_pool.hpp>
@@ -121,7 +121,7 @@ private:
     worker_pool disk_;
     server_process process_;
     Served served_;
-    operator_ports monitors_;
+    monitor_port monitors_;
     opened_port port_;
     std::function<certificate_status()> certificate_;
     renewal_warning renewal_;

@@ -12,8 +12,8 @@ using quorate::service::split_group_path;
 BOOST_AUTO_TEST_CASE(a_path_names_a_group_and_a_route_of_its_node) {
     auto const path = split_group_path("/v1/groups/18446744073709551614/members/add").value();
     BOOST_TEST(path.group.value == UINT64_MAX - 1);
-    BOOST_TEST(path.node_path() == "/v1/members/add");
-    BOOST_TEST(split_group_path("/v1/groups/7").value().node_path() == "/");
+    BOOST_TEST(path.rest == "members/add");
+    BOOST_TEST(split_group_path("/v1/groups/7").value().rest.empty());
     for (auto const* other : {"/v1/groups", "/v1/groups7", "/v1/status", "/x/v1/groups/7"})
         BOOST_TEST(!split_group_path(other), other);
 }

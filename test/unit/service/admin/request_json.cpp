@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <quorate/service/admin/request_json.hpp>
 #include <string>
+#include <support/port_routes.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_admin_request_json)
 
@@ -11,14 +12,21 @@ using enum cluster_verb;
 
 namespace {
 
+/// Finds the row by the path that quoratectl uses.
+route_row const& row_of(cluster_verb verb) {
+    auto const* const row =
+        quorate_test::admin_routes_of(false).match({"POST", "/v1/groups/1/" + verb_path(verb)}).row;
+    BOOST_REQUIRE(row && cluster_verb{row->verb} == verb);
+    return *row;
+}
 cluster_request parsed(cluster_verb verb, std::string const& body) {
     cluster_request r;
-    BOOST_TEST(read_cluster_request(verb, body, r).text == "", body);
+    BOOST_TEST(read_cluster_request(row_of(verb), body, r).text == "", body);
     return r;
 }
 void is_refused(cluster_verb verb, std::string const& body, std::string const& start) {
     cluster_request r;
-    auto const bad = read_cluster_request(verb, body, r);
+    auto const bad = read_cluster_request(row_of(verb), body, r);
     BOOST_TEST((bad.code == quorate::errc::request_invalid), body);
     BOOST_TEST(bad.text.starts_with(start), body << " gives " << bad.text);
 }

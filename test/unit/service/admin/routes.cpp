@@ -5,6 +5,7 @@
 #include <quorate/service/admin/monitor_routes.hpp>
 #include <quorate/service/admin/routes.hpp>
 #include <string>
+#include <support/port_routes.hpp>
 #include <utility>
 #include <vector>
 
@@ -50,8 +51,8 @@ struct port {
         if (head.count("Host") == 0 && has_host) head.fields.emplace_back("Host", "127.0.0.1:7579");
         if (head.count("Content-Type") == 0)
             head.fields.emplace_back("content-type", "application/json");
-        verdict = judge_admin_request(route_of(head, is_host), head, client,
-                                      {access ? &*access : nullptr, hosts}, {}, is_host);
+        verdict = quorate_test::admin_routes_of(is_host).judge(
+            head, client, {access ? &*access : nullptr, hosts});
         return verdict.answer ? verdict.answer->status : 0;
     }
 
@@ -208,6 +209,28 @@ BOOST_AUTO_TEST_CASE(a_single_node_has_the_routes_of_a_group_but_not_those_of_a_
     BOOST_TEST(p.ask("GET", "/v1/groups") == 404U);
     for (auto const* path : {"/v1/groups/1/create", "/v1/groups/1/destroy", "/v1/groups/1/drop"})
         BOOST_TEST(p.ask("POST", path) == 404U, path);
+}
+
+BOOST_AUTO_TEST_CASE(a_new_row_is_matched_guarded_listed_and_described) {
+    route_row const rows[] = {{route_scope::node, route_method::post, "wash", right::write, nullptr,
+                               "Washes.", "wash_it", nullptr, request_fields{"id,force", 1}}};
+    auto routes = quorate_test::admin_routes_of(true);
+    routes.sets.push_back({rows});
+    port const p{true};
+    auto const ask = [&](char const* method, char const* path, std::string const& token) {
+        http_head head{.method = method, .path = path, .fields = bearer(token)};
+        head.fields.emplace_back("Content-Type", "application/json");
+        return routes.judge(head, {}, {&p.access.value()}).answer.value_or(http_response{});
+    };
+    BOOST_TEST(ask("POST", "/v1/groups/7/wash", writer_token).status == 200U);
+    BOOST_TEST(ask("POST", "/v1/groups/7/wash", reader_token).status == 403U);
+    BOOST_TEST(ask("GET", "/v1/groups/7/wash", writer_token).fields == "Allow: POST\r\n");
+    auto const known = ask("POST", "/v1/wash", writer_token).body;
+    BOOST_TEST(known.find(", wash") != std::string::npos, known);
+    BOOST_TEST(known.find("autopilot") == std::string::npos, known);
+    BOOST_TEST(admin_openapi::text(routes, false)
+                   .find(R"("/v1/groups/{group}/wash":{"post":{"operationId":"wash_it")") !=
+               std::string::npos);
 }
 
 // (rule: old-ports-gain-nothing)

@@ -2,6 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
+#include <quorate/service/catalog/catalog_service.hpp>
 #include <quorate/service/catalog/requests.hpp>
 #include <string>
 #include <vector>
@@ -16,13 +17,12 @@ BOOST_AUTO_TEST_CASE(each_request_has_a_route_and_only_reads_need_no_admin) {
     for (std::uint8_t i = 0; is_known(verb{i}); ++i) {
         verb const what{i};
         BOOST_REQUIRE(i < std::size(catalog_route_table));
-        BOOST_TEST((route_of(what).what == what));
-        auto const route = catalog_route_of("/v1/" + std::string{route_of(what).path});
+        BOOST_TEST(route_of(what).verb == i);
+        auto const& route = route_of(what);
         bool const reads = what <= verb::list || what == verb::progress || what == verb::locate;
         BOOST_TEST((route.needs == (reads ? right::read : right::admin)));
-        BOOST_TEST((route.is_post || reads || what == verb::backup));
+        BOOST_TEST((route.is_post() || reads || what == verb::backup));
     }
-    BOOST_TEST((catalog_route_of("/v1/catalog/x").is == admin_route::kind::unknown));
 }
 
 BOOST_AUTO_TEST_CASE(a_bad_request_names_its_field) {

@@ -14,6 +14,7 @@
 #include <quorate/service/machine/routes.hpp>
 #include <string>
 #include <string_view>
+#include <support/port_routes.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(service_machine_openapi)
@@ -32,7 +33,8 @@ constexpr machine_operation commands[] = {
 constexpr machine_operation queries[] = {{"a-b", input, &json_type_of<std::vector<std::int64_t>>}};
 
 value described(machine_operations const& machine, bool needs_credentials) {
-    return boost::json::parse(quorate::service::openapi_text(machine, needs_credentials));
+    return boost::json::parse(
+        openapi_text(quorate::service::machine_routes, machine, needs_credentials));
 }
 value const& at(value const& root, std::initializer_list<std::string_view> path) {
     auto const* v = &root;
@@ -75,13 +77,15 @@ BOOST_AUTO_TEST_CASE(a_timed_machine_has_a_route_for_the_time) {
     BOOST_TEST(keys(all.at("paths")) == "/v1/time /ready ");
     BOOST_TEST(parameters(at(all, {"paths", "/v1/time", "get"})) == "Quorate-Integers ");
     BOOST_TEST(result_of(at(all, {"paths", "/v1/time", "get"})).starts_with(R"({"anyOf":)"));
-    auto const of_host = boost::json::parse(quorate::service::openapi_text(timed, false, true));
+    auto const of_host = boost::json::parse(openapi_text(quorate::service::machine_routes, timed,
+                                                         false, quorate::service::host_layout));
     BOOST_TEST(parameters(at(of_host, {"paths", "/v1/groups/{group}/time"})) == "group! ");
 }
 
 BOOST_AUTO_TEST_CASE(the_routes_of_a_host_name_their_group) {
-    auto const all = boost::json::parse(
-        quorate::service::openapi_text({"shop", {}, queries, true}, false, true));
+    auto const all = boost::json::parse(openapi_text(quorate::service::machine_routes,
+                                                     {"shop", {}, queries, true}, false,
+                                                     quorate::service::host_layout));
     BOOST_TEST(keys(all.at("paths")) ==
                "/v1/groups/{group}/queries/a-b /v1/groups/{group}/sessions "
                "/v1/groups/{group}/sessions/close /v1/groups/{group}/sessions/limit /ready ");
@@ -132,16 +136,15 @@ BOOST_AUTO_TEST_CASE(the_status_of_each_refusal_is_described) {
             .method = "POST",
             .path = "/v1/commands/a-b",
             .fields = {{"Host", "localhost"}, {"Content-Type", "application/json"}, {name, "x"}}};
-        auto const verdict = judge_machine_request(
-            head, machine_route_of(head.path, machine).value(), machine, {}, {});
+        auto const verdict = quorate_test::judge_for_machine(head, machine, {});
         BOOST_TEST(is_described(verdict.answer.value().status), name);
     }
 }
 
 BOOST_AUTO_TEST_CASE(an_unknown_outcome_has_the_chosen_status) {
     for (unsigned const status : {500U, 504U}) {
-        auto const text =
-            quorate::service::openapi_text({"shop", commands, queries, true}, false, false, status);
+        auto const text = openapi_text(quorate::service::machine_routes,
+                                       {"shop", commands, queries, true}, false, {}, status);
         BOOST_TEST(text.find("520") == std::string::npos);
         auto const all = boost::json::parse(text);
         auto const& write = at(all, {"paths", "/v1/commands/a-b", "post", "responses"});
@@ -185,7 +188,7 @@ BOOST_AUTO_TEST_CASE(a_described_name_is_served_as_clients_encode_it) {
     BOOST_TEST(at(described(machine, false),
                   {"paths", "/v1/commands/größe", "post", "operationId"}) == "command_gr____e");
     auto const is_served = [&](std::string const& name) {
-        auto const route = quorate::service::machine_route_of("/v1/commands/" + name, machine);
+        auto const route = quorate_test::find_machine_route("/v1/commands/" + name, machine);
         return route && route->operation;
     };
     for (auto const* const name : {"größe", "gr%C3%B6%C3%9Fe", "%67r%c3%b6%c3%9fe"})

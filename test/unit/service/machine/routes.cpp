@@ -5,6 +5,7 @@
 #include <quorate/service/machine/responses.hpp>
 #include <quorate/service/machine/routes.hpp>
 #include <string>
+#include <support/port_routes.hpp>
 #include <utility>
 #include <vector>
 
@@ -13,6 +14,7 @@ BOOST_AUTO_TEST_SUITE(service_machine_routes)
 using namespace quorate::service;
 using quorate::errc;
 using quorate::session_outcome;
+using quorate_test::find_machine_route;
 
 namespace {
 
@@ -38,8 +40,7 @@ struct machine_port {
         if (token != 0)
             head.fields.emplace_back("Authorization", "Bearer " + std::string(32, token));
         head.fields.emplace_back("Content-Type", "application/json; charset=utf-8");
-        return judge_machine_request(head, machine_route_of(path, machine).value(), machine, {},
-                                     {&access, {}, origins});
+        return quorate_test::judge_for_machine(head, machine, {&access, {}, origins});
     }
 
     machine_operations machine{"m", named, unnamed, true};
@@ -75,7 +76,7 @@ BOOST_AUTO_TEST_CASE(each_route_of_the_machine_needs_its_right) {
 
 BOOST_AUTO_TEST_CASE(what_the_machine_lacks_is_no_route) {
     machine_port p;
-    BOOST_TEST(!machine_route_of("/v1/commandsadd", p.machine));
+    BOOST_TEST(!find_machine_route("/v1/commandsadd", p.machine));
     BOOST_TEST(p.ask("POST", "/v1/commands", 'w') == 404U);
     BOOST_TEST(p.ask("POST", "/v1/queries/add", 'w') == 404U);
     BOOST_TEST(p.ask("POST", "/v1/commands/add", 'w', {{"Content-Encoding", "gzip"}}) == 415U);
@@ -86,14 +87,14 @@ BOOST_AUTO_TEST_CASE(what_the_machine_lacks_is_no_route) {
 BOOST_AUTO_TEST_CASE(each_group_has_the_routes_of_the_machine) {
     machine_port const p;
     for (auto const* path : {"/v1/groups/7/commands/take", "/v1/groups/7/sessions/close"}) {
-        BOOST_TEST(machine_route_of(path, p.machine, true).value().group.value == 7U);
+        BOOST_TEST(find_machine_route(path, p.machine, true).value().group.value == 7U);
         BOOST_TEST(p.ask("POST", path, 'r') == 403U, path);
         BOOST_TEST(p.ask("POST", path, 'w') == 0U, path);
     }
     for (auto const* path : {"/v1/queries", "/v1/groups/0/queries", "/v1/groups/x/queries",
                              "/v1/groups/7/stream", "/v1/groups/7/openapi.json", "/v1/groups/7"})
-        BOOST_TEST(!machine_route_of(path, p.machine, true), path);
-    BOOST_TEST(machine_route_of("/v1/stream", p.machine, true).has_value());
+        BOOST_TEST(!find_machine_route(path, p.machine, true), path);
+    BOOST_TEST(find_machine_route("/v1/stream", p.machine, true).has_value());
 }
 
 BOOST_AUTO_TEST_CASE(any_reader_gets_the_time_of_a_timed_machine) {
@@ -106,8 +107,7 @@ BOOST_AUTO_TEST_CASE(any_reader_gets_the_time_of_a_timed_machine) {
         BOOST_TEST(p.ask("HEAD", path, 'r') == 0U, path);
         BOOST_TEST(p.ask("POST", path, 'w') == 405U, path);
     }
-    BOOST_TEST(!machine_route_of("/v1/time", p.machine, true));
-    BOOST_TEST(machine_route_list(p.machine, true).ends_with("/ID/time, /v1/openapi.json, "));
+    BOOST_TEST(!find_machine_route("/v1/time", p.machine, true));
 }
 
 // (rule: browsers-only-read)
@@ -224,8 +224,9 @@ BOOST_AUTO_TEST_CASE(a_watch_has_a_time_limit) {
 BOOST_AUTO_TEST_CASE(only_administrators_limit_sessions) {
     machine_port p;
     BOOST_TEST(p.ask("POST", "/v1/sessions/limit", 'w') == 403U);
-    BOOST_TEST((machine_route_of("/v1/groups/7/sessions/limit", p.machine, true).value().needs() ==
-                right::admin));
+    p.access.add({"ada", "admin", "token", std::string(32, 'a')});
+    BOOST_TEST(p.ask("POST", "/v1/groups/7/sessions/limit", 'w') == 403U);
+    BOOST_TEST(p.ask("POST", "/v1/groups/7/sessions/limit", 'a') == 0U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

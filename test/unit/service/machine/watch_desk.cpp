@@ -84,7 +84,7 @@ struct desks_at_a_node : scripted_node {
             return {};
         };
         served_nodes nodes{find};
-        if (is_host) nodes.ping_host = [](auto const&) {};
+        if (!is_host) nodes.default_group = quorate::group_id{2};
         calls = std::make_shared<call_desk>(strand, nodes, served, limits);
         watches = std::make_shared<watch_desk>(strand, calls, limits);
         client->deliver = [this](pending_request const& request, reply_message const& reply) {
