@@ -121,6 +121,7 @@ private:
     struct batch {
         std::uint64_t count;
         std::size_t choices;  ///< the position of their list of receivers
+        bool is_stranded;
     };
 
     static bool is_available(host_view const& h) {
@@ -153,14 +154,21 @@ private:
         std::multimap<std::uint64_t, batch, std::greater<>> batches;
         for (auto const& [members, sizes] : layouts_) {
             if (!has_seat(members, leaving)) continue;
+            auto receivers = choices_for(members, leaving, hosts, work);
+            // No drain moves these replicas, but the repair of a majority uses any zone.
+            bool const is_stranded = receivers.empty();
+            if (is_stranded && members.quorum.empty())
+                for (auto& h : hosts)
+                    if (!has_seat(members, h.id)) receivers.push_back(&h);
             for (auto const& [bytes, count] : sizes)
-                batches.emplace(witness ? 0 : bytes, batch{count, choices.size()});
-            choices.push_back(choices_for(members, leaving, hosts, work));
+                batches.emplace(witness ? 0 : bytes, batch{count, choices.size(), is_stranded});
+            choices.push_back(std::move(receivers));
         }
         work += layouts_.size();
         result out;
         for (auto const& [bytes, b] : batches) {
-            for (auto left = b.count; left != 0; --left) place(bytes, choices[b.choices], out);
+            for (auto left = b.count; left != 0; --left)
+                if (!place(bytes, choices[b.choices], out) || b.is_stranded) ++out.stranded;
             work += b.count * (choices[b.choices].size() + 1);
         }
         return out;
@@ -185,16 +193,14 @@ private:
         work += hosts.size() + work_per_zone * safe_zones.size();
         return choices;
     }
-    /// Gives a replica to the least loaded host with room, or else enlarges a disk.
-    static void place(std::uint64_t bytes, std::vector<receiver*> const& choices, result& out) {
+    /// Gives a replica to the least loaded host with room, or else enlarges a disk. False if no
+    /// host has a slot.
+    static bool place(std::uint64_t bytes, std::vector<receiver*> const& choices, result& out) {
         auto const best = std::ranges::min_element(choices, {}, [&](receiver const* r) {
             return std::tuple{r->taken == r->slots, r->disk.missing(r->disk.cost_of(bytes)),
                               r->replicas + r->taken};
         });
-        if (best == choices.end() || (*best)->taken == (*best)->slots) {
-            ++out.stranded;
-            return;
-        }
+        if (best == choices.end() || (*best)->taken == (*best)->slots) return false;
         auto& disk = (*best)->disk;
         auto const missing = disk.missing(disk.cost_of(bytes));
         out.missing_bytes += missing;
@@ -202,6 +208,7 @@ private:
         disk.low_mark += disk.footprint_of(bytes);
         if (bytes != 0 && !disk.is_known()) out.needs_unknown_disk = true;
         if (++(*best)->taken == hosting::snapshots_with_room) disk.covered_snapshot = bytes;
+        return true;
     }
 
     situation const& all_;

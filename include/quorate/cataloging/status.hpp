@@ -84,7 +84,8 @@ struct catalog_space {
     /// Whether the next two are known. They estimate a drain of this host alone, which fits if both
     /// are 0. They are unknown if the drain would need a host that reports no sizes.
     bool has_forecast = false;
-    /// The disk space that the other hosts lack for its replicas, apart from the stranded ones.
+    /// The disk space that the other hosts lack for its replicas. A stranded one counts only if
+    /// a repair would move it to a less safe zone.
     std::uint64_t missing_bytes = 0;
     /// Its replicas that no host could take even with a larger disk: each other host is a member
     /// already, is down, has reached another limit, or is in a zone that would be less safe.

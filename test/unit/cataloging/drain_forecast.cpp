@@ -22,7 +22,7 @@ BOOST_AUTO_TEST_CASE(a_drain_needs_exactly_the_missing_bytes) {
         auto const space = f.space(3);
         BOOST_TEST((space.has_forecast && space.stranded == 0));
         BOOST_TEST(space.replica_bytes == sized_hosts::bytes(256));
-        BOOST_TEST((f.space(2).stranded == 10 && f.space(2).missing_bytes == 0));
+        BOOST_TEST(f.space(2).stranded == 10U);
         f.capacity[4] += static_cast<std::int64_t>(space.missing_bytes >> 20U) - withheld;
         f.host(3).record.state = host_state::draining;
         f.all.known.set.is_paused = true;
@@ -31,6 +31,21 @@ BOOST_AUTO_TEST_CASE(a_drain_needs_exactly_the_missing_bytes) {
         f.all.known.set.is_paused = false;
         f.settle();
         BOOST_TEST(f.count_on(3) == withheld);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(the_only_host_of_a_zone_needs_room_in_the_others_for_its_repair) {
+    for (std::int64_t const withheld : {0, 1}) {
+        sized_hosts f{"abcc"};
+        f.add_groups(2, 100, {1, 2, 3});
+        f.leave_room(4, 15);
+        f.settle();
+        auto const space = f.space(1);
+        BOOST_TEST((space.stranded == 2 && space.missing_bytes != 0));
+        f.capacity[4] += static_cast<std::int64_t>(space.missing_bytes >> 20U) - withheld;
+        f.host(1).health = host_health::dead;
+        f.settle();
+        BOOST_TEST(f.count_on(4) == 2 - withheld);
     }
 }
 
