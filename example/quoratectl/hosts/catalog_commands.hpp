@@ -152,7 +152,9 @@ private:
         auto const before = follow("", [&] {
             return judge([&](catalog_overview const& all) {
                 if (auto const* const old = find_host(all, id)) host = *old;
-                return readiness_for(all, command_.new_host);
+                auto p = readiness_for(all, command_.new_host);
+                p.needs_operator = command_.plan && all.complete;  // a plan waits for no host
+                return p;
             });
         });
         if (!before.is_done) return catalog_result::refusal(service::terminal_text(before.why));

@@ -46,7 +46,7 @@ inline failure refuse_replica(node_id host, reached_limits reached) {
     if (reached.disk)
         return {errc::host_full,
                 codecs::concat({"the disk of host ", host.value,
-                                " is nearly full: free space, or move or destroy some groups"})};
+                                " is nearly full: free space, enlarge the disk, or add a host"})};
     return {errc::host_full,
             codecs::concat({"host ", host.value, " has reached its limit ",
                             reached.live_bytes ? "live_bytes_max" : "groups_max",

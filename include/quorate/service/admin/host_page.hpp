@@ -42,7 +42,7 @@ inline page_verdict verdict_of(host_status const& s) {
                 "disk, or replace the host."};
     if (disk_level::full <= s.disk.level)
         return {severity::bad, "This host's disk is nearly full",
-                "It takes no more writes. Free space, or move or destroy some groups."};
+                "It takes no more writes. Free space, enlarge the disk, or add a host."};
     if (s.is_full)
         return {severity::bad, "This host is full",
                 "It takes no writes. Move or destroy some groups, or raise the host's option "
