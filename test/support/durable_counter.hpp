@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
@@ -24,7 +25,9 @@ struct machine_disk {
     std::map<int, state> states;
     std::vector<std::int64_t> applied;  ///< by any machine on this disk, since the node started
     int loads = 0;
-    bool is_wide = false;  ///< the program saves twice as much as another one
+    bool is_wide = false;             ///< the program saves twice as much as another one
+    int padding = 0;                  ///< further bytes of each snapshot
+    std::function<void()> on_load{};  ///< called before the padding is read
 };
 
 class durable_counter {
@@ -60,10 +63,13 @@ public:
     void save(quorate::writer& out) const {
         for (int i = 0; i < (disk_->is_wide ? 2 : 1); ++i)
             out.u64(static_cast<std::uint64_t>(now_.value));
+        for (int i = 0; i < disk_->padding; ++i) out.u8(0);
     }
     void load(quorate::reader& in) {
         now_.value = static_cast<std::int64_t>(in.u64());
         ++disk_->loads;
+        if (disk_->on_load) disk_->on_load();
+        for (int i = 0; i < disk_->padding; ++i) static_cast<void>(in.u8());
     }
     std::int64_t value() const { return now_.value; }
 

@@ -55,6 +55,7 @@ public:
         return measurements_ + (is_measuring_ ? 2 : 1);
     }
     std::uint64_t measurements() const { return measurements_; }
+    bool awaits_first_measurement() const { return reserve_max_ != 0 && measurements_ == 0; }
     /// When an idle node must measure again, to notice that space was freed.
     instant deadline(instant now) const {
         return disk_level::low <= status_.level && now < due_at_ ? due_at_ : instant::max();
@@ -185,8 +186,8 @@ private:
                                    : level == disk_level::full ? "it rejects writes"
                                                                : "it rejects even deletions";
         return codecs::concat({"the disk has ", status_.available_bytes / mebibyte,
-                               " MiB free and needs ", status_.needed_bytes / mebibyte,
-                               " MiB for the disk reserve and snapshots; ", effect,
+                               " MiB free, and is full below ", status_.needed_bytes / mebibyte,
+                               " MiB (the disk reserve and snapshots); ", effect,
                                " unless you free space or enlarge the disk"});
     }
 

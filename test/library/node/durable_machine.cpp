@@ -104,6 +104,39 @@ BOOST_AUTO_TEST_CASE(what_the_state_has_is_not_applied_again) {
     BOOST_TEST(c.value_at(1) == 6);
 }
 
+// The disk has room for the snapshot, but not for a second copy (rule: copies-reserve-their-bytes).
+BOOST_AUTO_TEST_CASE(a_load_is_refused_only_if_it_writes_to_the_disk_of_the_log) {
+    for (bool const shares_disk : {false, true}) {
+        with_databases c{3};
+        for (auto& each : c.databases) each.padding = 10'000;
+        BOOST_REQUIRE(c.start());
+        auto const lagging = c.follower();
+        auto const leave_free = [&](std::uint64_t bytes, quorate::duration time) {
+            c.disk(lagging).space = {bytes, 16'000};
+            c.pass(time);
+        };
+        leave_free(15'000, 1300ms);
+        c.isolate(lagging);
+        for (int i = 0; i < 2; ++i) {
+            c.write(1);
+            c.take(c.leader());
+        }
+        auto& database = c.databases[lagging - 1];
+        database.on_load = [&] {
+            if (!shares_disk || database.loads != 1) return;
+            leave_free(500, 1300ms);
+            leave_free(5000, 1300ms);
+        };
+        c.reconnect(lagging);
+        c.pass(30s);
+        BOOST_TEST(database.loads == 1);
+        BOOST_TEST((c[lagging].status().snapshots.failure.code == errc::store_full) == shares_disk);
+        BOOST_TEST(durable_counter{&database}.value() == (shares_disk ? 0 : 2));
+        leave_free(100'000, 30s);
+        BOOST_TEST(c.value_at(lagging) == 2);
+    }
+}
+
 // The database syncs nothing, so a power loss takes its newest states.
 BOOST_AUTO_TEST_CASE(what_it_lost_comes_from_the_log_or_else_from_a_snapshot) {
     for (std::size_t lost = 1; lost <= 7; ++lost) {

@@ -144,6 +144,18 @@ BOOST_AUTO_TEST_CASE(a_full_disk_binds_no_peer_and_the_next_start_imports) {
     BOOST_TEST(c.total_at(3) == 10'005);
 }
 
+// (rule: copies-reserve-their-bytes)
+BOOST_AUTO_TEST_CASE(an_import_that_does_not_fit_names_the_missing_space) {
+    bank c{{1000, 0, 0}, 1};
+    c.disk(1).space = {1000, 2000};
+    c.launch_all();
+    BOOST_TEST(c.stops_with(1, "the data is unchanged: the disk lacks 1 MiB"));
+
+    c.disk(1).space = {1'000'000, 1'000'000};
+    c.launch(1);
+    BOOST_TEST(c.total_at(3) == 100'005);
+}
+
 BOOST_AUTO_TEST_CASE(the_importer_must_be_a_first_voter) {
     bank c{{0, 0, 0}};
     auto o = bank::options(1, c);

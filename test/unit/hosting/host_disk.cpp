@@ -25,7 +25,7 @@ BOOST_AUTO_TEST_CASE(the_four_largest_snapshots_need_room) {
         return disk.end();
     };
     for (std::uint64_t g = 1; g <= 6; ++g) disk.expect_snapshot({g}, g << 20U);
-    BOOST_TEST(measure({}).starts_with("the disk has 19 MiB free and needs 20 MiB"));
+    BOOST_TEST(measure({}).starts_with("the disk has 19 MiB free, and is full below 20 MiB"));
     disk.expect_snapshot({6}, 0);
     measure(instant{1s});
     BOOST_TEST(disk.watch().status().needed_bytes == 16U << 20U);

@@ -58,7 +58,7 @@ public:
         saving_.bytes = 0;
         job_ = freezes_ ? job::freeze : job::save;
     }
-    /// A larger state fails with store_full. Call it before the first job of a snapshot.
+    /// A larger state fails with store_full. Call it before the job that saves runs.
     void limit_to(std::uint64_t bytes) { bytes_max_ = bytes; }
     /// The next job only reads this snapshot; `take_damage` has the result. Precondition: not busy.
     void begin_verifying(snapshot_id const& id) {

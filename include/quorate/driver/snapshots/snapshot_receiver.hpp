@@ -81,7 +81,7 @@ public:
     }
     /// To be added to the bytes that the core reports.
     std::uint64_t intervals_queued() const { return is_wanted() ? now_->intervals_queued : 0; }
-    /// The node stops: nothing more is fetched.
+    /// Ends the transfer. A load that is running fails soon.
     void stop() {
         wanted_.reset();
         loading_.must_end = true;
@@ -147,6 +147,7 @@ public:
         if (!is_wanted()) {
             now_.reset();  // the part that was received stays on the disk
             loading_.bytes = 0;
+            loading_.must_end = false;
             if (wanted_)
                 now_.get_or_make(*wanted_,
                                  is_witness_ ? snapshot_id{wanted_->what.at, {}} : wanted_->what);
@@ -266,8 +267,8 @@ private:
         }
     };
 
-    /// Does the core still want what is under way?
-    bool is_wanted() const { return now_ && wanted_ && now_->of == *wanted_; }
+    /// Does the core still want what is under way? A stopped transfer must begin again.
+    bool is_wanted() const { return now_ && wanted_ && now_->of == *wanted_ && !loading_.must_end; }
 
     job next_job() const {
         if (now_ && now_->is_loaded) return job::none;

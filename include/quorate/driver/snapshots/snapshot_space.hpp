@@ -26,6 +26,7 @@ public:
     struct transfer {
         std::uint64_t bytes = 0;  ///< that receiving and loading will still write
         copy_kind kind = copy_kind::temporary;
+        std::uint64_t uncertain = 0;  ///< the part of `bytes` that may go to another file system
     };
 
     explicit snapshot_space(duration election_timeout) : timeout_{election_timeout} {}
@@ -70,6 +71,11 @@ public:
         on_saved(0);
         return {.bytes_max = bytes_max};
     }
+    /// An import has no estimate, and no other copy runs beside it, so it gets all that is left.
+    verdict reserve_import() const {
+        if (is_measured()) return {.bytes_max = disk_->usable()};
+        return {.must_wait = disk_ && disk_->awaits_first_measurement()};
+    }
     instant save_at() const { return save_at_; }
     bool is_save_refused() const { return is_save_refused_; }
     void on_saved(std::uint64_t bytes) {
@@ -86,10 +92,11 @@ public:
         if (!is_measured()) return 0;
         if (is_active || rest.bytes != transfer_bytes_) active_at_ = now;
         transfer_bytes_ = rest.bytes;
-        if (active_at_ + 10 * timeout_ <= now) rest.bytes = 0;
+        if (active_at_ + 10 * timeout_ <= now) rest = {};
         bool const is_new = receiving_ == 0;
+        if (!is_new && rest.uncertain != 0 && disk_->room() == 0) has_run_out_ = true;
         auto const missing =
-            is_new ? disk_->missing(rest.bytes, rest.kind) : disk_->overrun(rest.bytes);
+            is_new ? disk_->missing(charged(rest), rest.kind) : disk_->overrun(charged(rest));
         is_transfer_refused_ = is_new && missing != 0;
         if (is_transfer_refused_) disk_->measure_soon();
         else disk_->set_reserved(receiving_, rest.bytes);
@@ -111,7 +118,7 @@ public:
     /// A refused transfer has cost nothing, so its pause ends as soon as there is room.
     bool may_fetch(transfer whole, instant now) const {
         return transfer_at_ <= now ||
-               (is_transfer_refused_ && disk_->missing(whole.bytes, whole.kind) == 0);
+               (is_transfer_refused_ && disk_->missing(charged(whole), whole.kind) == 0);
     }
     void on_installed() {
         pause_ = {};
@@ -120,6 +127,7 @@ public:
 
 private:
     bool is_measured() const { return disk_ && disk_->capacity() != 0; }
+    std::uint64_t charged(transfer t) const { return t.bytes - (has_run_out_ ? 0 : t.uncertain); }
     /// Other copies may take minutes, so the wait is bounded unless a compaction needs their space.
     bool must_wait(std::uint64_t bytes, bool compacts, instant now) {
         if (save_at_ + 5 * timeout_ < now) {
@@ -157,6 +165,7 @@ private:
     duration pause_{};
     bool is_save_refused_ = false;
     bool is_transfer_refused_ = false;
+    bool has_run_out_ = false;  ///< of space during a transfer, so its uncertain bytes come here
 };
 
 }  // namespace quorate::inline v1::driver

@@ -295,6 +295,7 @@ public:
         if (which == lane::send) return sender_ && sender_->begin(pump_.now());
         if (which == lane::lend) return lender_ && lender_->begin(schedule_.newest());
         if (is_loading()) return load_->begin(pump_.raft()->stable_index());
+        if (!is_hosted && is_saving() && !pump_.raft()->last_index()) return begin_import_job();
         if (is_syncing()) return false;
         if (database_ && begin_sync()) return true;
         // On a slow disk the old ones would come to be many otherwise.
@@ -635,6 +636,12 @@ private:
             return {};
         return space_.reserve_save(bytes, !database_, pump_.now());
     }
+    [[gnu::cold]] bool begin_import_job() {
+        auto const room = space_.reserve_import();
+        if (room.must_wait || !maker_->start_job()) return false;
+        if (!machine_.traits().linking) maker_->limit_to(room.bytes_max);
+        return true;
+    }
     /// `done` counts the bytes that were received, and those that were loaded.
     snapshot_space::transfer cost_of_transfer(std::uint64_t bytes, std::uint64_t done) const {
         auto const& traits = machine_.traits();
@@ -651,7 +658,10 @@ private:
             all += traits.loads_in_place ? bytes - std::min(bytes, own) : bytes;
         // The log's disk has room for one snapshot, even if they are on another file system.
         if (is_separate_ && !traits.is_durable) all = bytes;
-        return {all - std::min(all, done), kind};
+        auto const rest = all - std::min(all, done);
+        // Only a host knows where a machine keeps its files. A load in place cannot be stopped.
+        bool const is_certain = is_hosted || traits.loads_in_place || (is_added && !is_separate_);
+        return {rest, kind, is_certain ? 0 : std::min(rest, all - bytes)};
     }
     bool begin_fetch_job() {
         auto const& raft = *pump_.raft();
@@ -683,11 +693,12 @@ private:
             if (is_replacing_) count_replaced_snapshot();
         if (receiver_.is_finishing()) return;
         if (bytes == 0) return space_.on_transfer_ended();
-        auto const missing = space_.reserve_transfer(cost_of_transfer(bytes, receiver_.done()),
-                                                     receiver_.is_busy(), pump_.now());
-        // A load that has begun runs to its end.
-        if (missing == 0 || receiver_.has_machine()) return;
-        receiver_.settled();
+        auto const rest = cost_of_transfer(bytes, receiver_.done());
+        auto const missing = space_.reserve_transfer(rest, receiver_.is_busy(), pump_.now());
+        // A load that had room when it began runs to its end.
+        if (missing == 0 || (receiver_.has_machine() && rest.uncertain == 0)) return;
+        if (receiver_.has_machine()) receiver_.stop();
+        else receiver_.settled();
         space_.on_transfer_ended();
         fail_transfer(lack_of_space(missing));
     }

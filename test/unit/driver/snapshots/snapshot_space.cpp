@@ -92,6 +92,15 @@ BOOST_FIXTURE_TEST_CASE(a_transfer_ends_if_others_take_its_space, two_replicas) 
     BOOST_TEST(add(a, 600) == 100U);
 }
 
+BOOST_FIXTURE_TEST_CASE(an_import_waits_for_the_first_measurement, two_replicas) {
+    BOOST_TEST(a.reserve_import().must_wait);
+    measure(1000);
+    BOOST_TEST(a.reserve_import().bytes_max == 975U);
+    driver::space_monitor disabled{0};
+    b.attach(disabled);
+    BOOST_TEST(!b.reserve_import().must_wait);
+}
+
 BOOST_FIXTURE_TEST_CASE(only_a_few_copies_may_use_the_reserve, two_replicas) {
     measure(310);
     BOOST_TEST(save(a, 150, false).missing == 0U);
