@@ -20,6 +20,7 @@ namespace testing = quorate::testing;
 constexpr std::string_view help = R"(check_history: checks whether a history is linearizable
 
 Usage: check_history FILE
+       check_history --version
 
 A history of client operations is linearizable if a single server that executes one operation at a
 time could have returned the same results. Use - as FILE to read the standard input.
@@ -103,12 +104,13 @@ int main(int argc, char** argv) {
     std::vector<std::string> paths;
     quorate::service::flag_table flags;
     flags.add_words(paths);
+    bool wants_version = false;
+    flags.add_version(wants_version);
     bool wants_help = false;
     if (auto const bad = flags.parse(arguments, wants_help); !bad.empty()) return fail(bad);
-    if (wants_help) {
-        std::cout << help;
-        return 0;
-    }
+    if (wants_help) std::cout << help;
+    if (wants_version) std::cout << quorate::service::version_line("check_history");
+    if (wants_help || wants_version) return 0;
     if (paths.size() != 1) return fail("name one file, or - for the standard input; see --help");
     auto const& path = paths.front();
     std::ifstream file;

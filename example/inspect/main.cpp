@@ -14,8 +14,8 @@
 #include <quorate/node/rehearsal.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/progress_line.hpp>
-#include <quorate/version.hpp>
 #include <quoratectl/common/backup_text.hpp>
+#include <quoratectl/common/unused_flags.hpp>
 #include <span>
 #include <string>
 #include <utility>
@@ -78,7 +78,7 @@ service::flag_table flags_of(options& o) {
            "the results to it; otherwise compare the results with those that another version "
            "wrote there",
            service::value_into(o.rehearse)});
-    t.add({"--version", "", "print the version", service::assign_to(o.version, true)});
+    t.add_version(o.version);
     t.add_words([&o](std::string const&, std::string const& word) {
         return std::exchange(o.path, word).empty() ? ""
                                                    : word + ": name only one directory or file";
@@ -301,9 +301,12 @@ int main(int argc, char** argv) {
     std::vector<std::string> const arguments(argv + 1, argv + argc);
     if (auto const bad = flags.parse(arguments, wants_help); !bad.empty()) return fail(bad);
     if (wants_help) std::printf("%s%s%s", usage_head, flags.help().c_str(), usage_tail);
-    if (o.version) std::puts("quorate_inspect " QUORATE_VERSION_STRING);
+    if (o.version) std::fputs(service::version_line("quorate_inspect").c_str(), stdout);
     if (wants_help || o.version) return whole;
     if (o.group && !o.rehearse.empty()) return fail("--rehearse: does not work with --group");
     if (o.path.empty()) return fail("name a data directory, a snapshot or a backup; see --help");
+    quoratectl::unused_flags const unused{"quorate_inspect", arguments};
+    if (!o.rehearse.empty()) unused.warn("--entries,--json", "with --rehearse");
+    else if (fs::is_regular_file(o.path)) unused.warn("--entries", "on a snapshot or a backup");
     return run(o);
 }

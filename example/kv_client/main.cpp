@@ -17,6 +17,7 @@
 #include <quorate/service/process/own_process.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/words.hpp>
+#include <quoratectl/common/unused_flags.hpp>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -34,8 +35,8 @@ constexpr char const* usage =
     R"(kv_client: writes to a cluster of kv servers, and checks that no acknowledged write was lost
 
 Usage: kv_client write  --nodes A,B,... --log FILE [--prefix TEXT] [--rate N] [--window N]
-                        [--seconds N]
-       kv_client verify --nodes A,B,... --log FILE [--seconds N]
+                        [--seconds TIME]
+       kv_client verify --nodes A,B,... --log FILE [--seconds TIME]
        kv_client ports N [--hold]
 
 write   sets the keys PREFIX:1, PREFIX:2, ... until SIGTERM, or until --seconds have passed. It
@@ -52,6 +53,7 @@ ports   prints N free ports. With --hold, it then reserves them until its input 
 Options of write and verify:
   --user NAME     log in as NAME with the password in $REDISCLI_AUTH
   --cacert FILE   use TLS, and trust the authorities in FILE
+TIME is like 500ms or 5m, or a number of seconds. --version prints the version.
 )";
 
 struct options {
@@ -63,7 +65,8 @@ struct options {
     std::uint64_t window = 1;
     // write: for how long, 0 is until SIGTERM; verify: how long it waits for a node that is not
     // available.
-    std::uint64_t seconds = 0;
+    std::chrono::milliseconds time{};
+    bool version = false;
     bool holds_ports = false;
 };
 
@@ -94,7 +97,9 @@ quorate::service::flag_table flags_of(options& o) {
     t.add({"--cacert", "FILE", "", value_into(redis_connection::how.authorities)});
     t.add({"--rate", "N", "", bounded_into(o.rate, 1)});
     t.add({"--window", "N", "", bounded_into(o.window, 1)});
-    t.add({"--seconds", "N", "", bounded_into(o.seconds, 0)});
+    t.add({"--seconds", "TIME", "",
+           quorate::service::duration_into<std::chrono::seconds>(o.time, 0, 1000ULL * UINT32_MAX)});
+    t.add_version(o.version);
     t.add({"--hold", "", "", quorate::service::assign_to(o.holds_ports, true)});
     t.add_words(o.words);
     return t;
@@ -109,8 +114,8 @@ public:
     int run() {
         if (!log_) return fail("cannot write " + options_.log + ": check --log");
         auto const begin = steady::now();
-        auto const end = options_.seconds ? begin + std::chrono::seconds{options_.seconds}
-                                          : steady::time_point::max();
+        auto const end =
+            options_.time.count() != 0 ? begin + options_.time : steady::time_point::max();
         while (stop_requested == 0 && steady::now() < end) {
             pace(begin);
             if (!connection_.is_open() && !connect()) continue;
@@ -241,7 +246,8 @@ int verify(options const& o) {
     for (auto const& node : o.nodes) {
         redis_connection c;
         std::vector<kv_client::reply> values;
-        auto const deadline = steady::now() + std::chrono::seconds{o.seconds ? o.seconds : 30};
+        auto const deadline =
+            steady::now() + (o.time.count() != 0 ? o.time : std::chrono::seconds{30});
         while (values.size() < writes.size())
             if (!read_keys(c, node, writes, values.size(), values, deadline))
                 return fail(
@@ -276,14 +282,23 @@ int main(int argc, char** argv) {
     quorate::service::keep_standard_streams();
     options o;
     bool wants_help = false;
-    auto error = flags_of(o).parse(quorate::service::words_as_typed(argc, argv), wants_help);
+    auto const arguments = quorate::service::words_as_typed(argc, argv);
+    auto error = flags_of(o).parse(arguments, wants_help);
     if (!error.empty()) return fail(error);
+    if (o.version) {
+        std::cout << quorate::service::version_line("kv_client");
+        return 0;
+    }
     auto const& words = o.words;
     if (wants_help || words.empty()) {
         std::fputs(usage, stdout);
         return wants_help ? 0 : 2;
     }
+    quoratectl::unused_flags const unused{"kv_client", arguments};
+    if (words[0] != "write") unused.warn("--prefix,--rate,--window", "except on write");
+    if (words[0] != "ports") unused.warn("--hold", "except on ports");
     if (words[0] == "ports") {
+        unused.warn("--nodes,--log,--seconds,--user,--cacert", "on ports");
         auto const count = quorate::service::parse_digits(words.back()).value_or(0);
         if (words.size() != 2 || count == 0 || count > 100)
             return fail("ports needs a number from 1 to 100");

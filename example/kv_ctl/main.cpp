@@ -7,8 +7,8 @@
 #include <quorate/service/admin/cluster_words.hpp>
 #include <quorate/service/process/own_process.hpp>
 #include <quorate/service/text/odd_characters.hpp>
-#include <quorate/version.hpp>
 #include <quoratectl/common/commands.hpp>
+#include <quoratectl/common/unused_flags.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -36,16 +36,17 @@ still answers.
 Options:
   --at HOST:PORT,...        client addresses of servers, among which kv_ctl looks for the leader.
                             For REPLACE, include the new server, which reports its store's id
-  --wait SECONDS            wait this long for a change to end (default: 60; at least 10 s apply).
+  --wait TIME               wait this long for a change to end (default: 60; at least 10 s apply).
                             The search for a leader takes as long, but at most 10 s; MEMBERS and
                             PLAN ask any server after 3 s. A silent address costs up to 2 s a try
-  --rate MIB                fetch a backup at no more than MIB mebibytes a second
+  --rate SIZE               fetch a backup at no more than SIZE a second
   --user NAME               log in as NAME (default: default) with the password in $REDISCLI_AUTH
   --cacert FILE             use TLS, and trust the authorities in FILE
   --cert FILE, --key FILE   present this client certificate
   --json                    print one JSON object: the details of MEMBERS or AUTOPILOT, or else the
                             field "text", and the field "error" if the command failed
   --help, --version
+TIME is like 90s or 5m, or a number of seconds. SIZE is like 500K or 1G, or a number of MiB.
 
 Exit codes: 0 done; 1 refused or failed; 2 wrong arguments; 3 the outcome is unknown: check
 MEMBERS before you repeat the change.
@@ -83,10 +84,19 @@ std::string usage() {
 
 /// Returns what is wrong with the arguments, or an empty string.
 std::string parse(std::vector<std::string> const& words, options& o) {
-    auto bad = quoratectl::parse_arguments(words, {{"--user", "--cacert", "--cert", "--key"}}, o);
+    auto flags = quoratectl::shared_flags(o);
+    flags.add("--user", "NAME", "", quoratectl::own_value(o));
+    auto bad = quoratectl::parse_arguments(words, flags, o);
     if (!bad.empty() || o.help || o.version) return bad;
     if (o.at.empty() && !o.is_command("verify") && !o.is_command("user"))
         return "--at is needed: give the servers' client addresses as host:port";
+    quoratectl::unused_flags const unused{"kv_ctl", words};
+    if (!o.is_command("backup")) unused.warn("--rate", "except on BACKUP");
+    if (!o.is_command("top")) unused.warn("--once", "except on TOP");
+    if (o.is_command("top") || o.is_command("verify") || o.is_command("user"))
+        unused.warn("--wait", "on this command");
+    if (o.value("--cacert").empty()) unused.warn("--cert,--key", "without --cacert");
+    else if (o.value("--cert").empty()) unused.warn("--key", "without --cert");
     auto& how = kv_client::redis_connection::how;
     if (o.own.contains("--user")) how.user = o.value("--user");
     how.authorities = o.value("--cacert");
@@ -110,7 +120,8 @@ int main(int argc, char** argv) {
     auto const bad = kv_ctl::parse(quorate::service::words_as_typed(argc, argv), o);
     if (o.help) return quoratectl::print("kv_ctl", {.text = kv_ctl::usage()}, false);
     if (o.version)
-        return quoratectl::print("kv_ctl", {.text = "kv_ctl " QUORATE_VERSION_STRING}, false);
+        return quoratectl::print("kv_ctl", {.text = quorate::service::version_line("kv_ctl")},
+                                 false);
     auto const e = bad.empty() ? kv_ctl::run(o) : fail(quoratectl::exit_code::wrong_arguments, bad);
     return quoratectl::print("kv_ctl", e, o.json);
 }

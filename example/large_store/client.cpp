@@ -11,9 +11,11 @@
 #include <exception>
 #include <iostream>
 #include <quorate/client.hpp>
+#include <quorate/version.hpp>
 #include <random>
 #include <stdexcept>
 #include <string>
+#include <string_view>
 #include <vector>
 #include "table.hpp"
 
@@ -112,9 +114,14 @@ int run(store& s, std::vector<std::string> const& args) {
 }  // namespace large_store
 
 int main(int argc, char** argv) try {
+    if (argc == 2 && std::string_view{argv[1]} == "--version") {
+        std::cout << "large_store_client " QUORATE_VERSION_STRING "\n";
+        return 0;
+    }
     if (argc < 3) {
-        std::cerr << large_store::usage;
-        return 2;
+        bool const is_help = argc == 2 && std::string_view{argv[1]} == "--help";
+        (is_help ? std::cout : std::cerr) << large_store::usage;
+        return is_help ? 0 : 2;
     }
     large_store::store s{argv[1]};
     int const code = large_store::run(s, {argv + 2, argv + argc});

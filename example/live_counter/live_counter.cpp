@@ -20,8 +20,10 @@
 #include <quorate.hpp>
 #include <quorate/admin_server.hpp>
 #include <quorate/backups/restore.hpp>
+#include <quorate/version.hpp>
 #include <stdexcept>
 #include <string>
+#include <string_view>
 #include <type_traits>
 #include <variant>
 #include <vector>
@@ -131,6 +133,10 @@ void run(arguments const& a) {
 }  // namespace live_counter
 
 int main(int argc, char** argv) try {
+    if (argc == 2 && std::string_view{argv[1]} == "--version") {
+        std::cout << "live_counter " QUORATE_VERSION_STRING "\n";
+        return 0;
+    }
     using namespace live_counter;
     std::vector<std::string> words{argv + 1, argv + argc};
     bool const is_first_release = std::erase(words, "--first-release") != 0;

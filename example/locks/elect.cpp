@@ -16,6 +16,8 @@
 #include <iostream>
 #include <optional>
 #include <quorate/client.hpp>
+#include <quorate/service/process/flag.hpp>
+#include <quorate/version.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -24,9 +26,10 @@
 
 namespace locks_client {
 
-constexpr char const* usage = R"(usage: locks_elect HOST:PORT[,HOST:PORT...] LOCK VALUE [LEASE_MS]
+constexpr char const* usage = R"(usage: locks_elect HOST:PORT[,HOST:PORT...] LOCK VALUE [LEASE]
 Runs for leader with this value, and prints who leads, until SIGINT or SIGTERM. The lease is
-10000 ms by default, and at least 100. Times are seconds since the computer started.
+10s by default, and at least 100ms; a bare number is milliseconds. Printed times are seconds since
+the computer started. --version prints the version.
 The environment variable QUORATE_TOKEN may hold an access token.
 )";
 
@@ -83,9 +86,13 @@ asio::awaitable<void> run(quorate::client_options options, locks::acquire candid
 }  // namespace locks_client
 
 int main(int argc, char** argv) try {
-    auto const lease_ms =
-        quorate::service::parse_digits<std::uint32_t>(argc == 5 ? argv[4] : "10000");
-    if (argc < 4 || argc > 5 || !lease_ms || *lease_ms < 100) {
+    if (argc == 2 && std::string_view{argv[1]} == "--version") {
+        std::cout << "locks_elect " QUORATE_VERSION_STRING "\n";
+        return 0;
+    }
+    std::uint32_t lease_ms = 10'000;
+    auto const read_lease = quorate::service::duration_into(lease_ms, 100, UINT32_MAX);
+    if (argc < 4 || argc > 5 || (argc == 5 && !read_lease("LEASE", argv[4]).empty())) {
         bool const is_help = argc == 2 && std::string_view{argv[1]} == "--help";
         (is_help ? std::cout : std::cerr) << locks_client::usage;
         return is_help ? 0 : 2;
@@ -98,7 +105,7 @@ int main(int argc, char** argv) try {
 
     boost::asio::io_context io;
     std::exception_ptr error;
-    boost::asio::co_spawn(io, locks_client::run(options, {argv[2], {}, *lease_ms, argv[3]}),
+    boost::asio::co_spawn(io, locks_client::run(options, {argv[2], {}, lease_ms, argv[3]}),
                           [&error](std::exception_ptr const& thrown) { error = thrown; });
     io.run();  // until the client is destroyed, and has closed its session
     if (error) std::rethrow_exception(error);

@@ -13,6 +13,7 @@ import ctypes
 import logging
 import math
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -166,10 +167,20 @@ def hold(lock: Lock, supervisor: Connection) -> None:
             signal_job(group, signal.SIGKILL, daemons_too=False)
 
 
+def duration(text: str) -> float:
+    """The seconds of a text such as 500ms or 1h30m. A bare number is seconds."""
+    units = {"ms": 0.001, "s": 1, "m": 60, "h": 3600, "d": 86400}
+    part = r"([\d.]+)(ms|[smhd])"
+    if not re.fullmatch(f"({part})+", text):
+        return float(text)
+    return sum(float(number) * units[unit] for number, unit in re.findall(part, text))
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--lease", type=float, default=10, metavar="SECONDS", help="default: 10")
-    parser.add_argument("--wait", type=float, default=math.inf, metavar="SECONDS",
+    parser.add_argument("--lease", type=duration, default=10, metavar="TIME",
+                        help="such as 500ms or 2m, or a number of seconds; default: 10s")
+    parser.add_argument("--wait", type=duration, default=math.inf, metavar="TIME",
                         help="how long to wait for the lock; default: forever")
     parser.add_argument("--value", default="", help="what the query `holder` shows meanwhile")
     parser.add_argument("servers", help="HOST:PORT[,HOST:PORT...]")

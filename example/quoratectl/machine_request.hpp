@@ -68,11 +68,10 @@ inline std::string read_parameter(options const& o, std::string& parameter) {
     if (!position.empty() && !age.empty()) return "give either --at-least or --within";
     if (!position.empty()) parameter = "?at_least=" + percent_encoded(position);
     if (age.empty()) return "";
-    auto const number = service::parse_integer(age).value_or(-1);
-    if (number < 0 || number > UINT32_MAX)
-        return "--within: " + service::in_quotes(age) + " is not a number of milliseconds";
-    parameter = "?within=" + age;
-    return "";
+    std::uint32_t milliseconds = 0;
+    auto bad = service::duration_into(milliseconds, 0, UINT32_MAX)("--within", age);
+    parameter = "?within=" + std::to_string(milliseconds);
+    return bad;
 }
 
 inline std::string read_machine_request(options const& o, machine_request& request) {

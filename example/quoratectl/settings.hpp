@@ -3,15 +3,17 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
 
-#include <cstddef>
 #include <quorate/service/client/trust.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/text_file.hpp>
 #include <string>
 #include <utility>
 #include <vector>
+#include "command_table.hpp"
 #include "common/arguments.hpp"
 #include "common/tls_files.hpp"
+#include "flags.hpp"
+#include "help.hpp"
 #include "token.hpp"
 
 namespace quoratectl {
@@ -54,28 +56,19 @@ inline std::string read_tls(options const& o, credentials& c) {
     return c.tls.problem.text;
 }
 
-/// How many groups are changed at a time; 0 if --parallel is invalid. Each takes a connection, and
-/// an admin port has 64 by default.
-inline std::size_t parallel_of(options const& o) {
-    if (!o.own.contains("--parallel")) return 32;
-    auto const number = service::parse_integer(o.value("--parallel")).value_or(0);
-    return number < 1 || number > 256 ? 0 : static_cast<std::size_t>(number);
-}
-
 /// Reads the arguments, the environment and the files that they name. Returns one line that says
 /// what is wrong, or an empty string.
 inline std::string read_settings(std::vector<std::string> const& words, environment const& env,
                                  options& o, credentials& c) {
-    own_options const own{{"--token-file", "--cacert", "--cert", "--key", "--at-least", "--within",
-                           "--group", "--parallel"},
-                          {"--trust-network", "--watch"}};
-    auto bad = parse_arguments(words, own, o);
+    auto bad = parse_arguments(words, flags_of(o), o);
     if (!bad.empty() || o.help || o.version) return bad;
+    auto const rows = find_commands(o.words);
+    if (rows.empty()) return unknown_command(o.words.front());
     for (std::string const name : {"--at-least", "--within", "--watch"})
         if (o.own.contains(name) && !o.is_command("query")) return name + " is only for query";
-    if (o.is_command("verify") || o.is_command("token")) return "";
+    if (rows.front()->right.empty()) return "";
     if (o.at.empty() && env.at.empty())
-        return "--at is needed: give the host:port of an admin port, or set QUORATE_AT";
+        return "--at is needed: give a server's client or admin address, or set QUORATE_AT";
     if (o.at.empty()) bad = add_addresses(o, "QUORATE_AT", service::as_typed(env.at));
     if (!bad.empty()) return bad;
     // An unset variable in `--cacert "$FILE"` must not turn TLS off.
@@ -85,9 +78,6 @@ inline std::string read_settings(std::vector<std::string> const& words, environm
     if (!c.group && o.own.contains("--group"))
         return "--group: " + service::in_quotes(o.value("--group")) +
                " is not a group ID: give a number of 1 or more";
-    if (parallel_of(o) == 0)
-        return "--parallel: " + service::in_quotes(o.value("--parallel")) +
-               " is not a number from 1 to 256";
     c.trust = {o.own.contains("--cacert"), o.own.contains("--trust-network")};
     bad = read_token(o, env, c.token);
     return bad.empty() ? read_tls(o, c) : bad;

@@ -185,15 +185,18 @@ private:
     // One item of a list: "name=number" or "name:name=number".
     std::string describe(std::string const& option, std::string_view item) {
         auto const parts = split_at('=', item);
-        auto const value = parts ? number_of(parts->second) : std::nullopt;
+        auto const written = parts ? parts->second : std::string_view{};
+        auto const value =
+            option == "--latency" ? time_of(written, millisecond) : number_of(written);
         if (!value && option == "--latency" && item.find(':') != item.npos)
             return quorate::service::in_quotes(item) +
-                   " is not a round trip: write two names and milliseconds without sign or unit, "
-                   "such as eu:us=80";
+                   " is not a round trip: write two names and a duration, such as eu:us=80ms";
         if (!value)
             return quorate::service::in_quotes(item) +
-                   " is not NAME=NUMBER: write the number without sign or unit, such as a=2.5" +
-                   (option == "--latency" ? ", or a round trip as a:b=80" : " or all=2.5");
+                   (option == "--latency" ? " is not NAME=TIME: write a latency as a=2.5ms, or a "
+                                            "round trip as a:b=80ms"
+                                          : " is not NAME=NUMBER: write the number without sign or "
+                                            "unit, such as a=2.5 or all=2.5");
         auto const name = parts->first;
         if (auto const ends = split_at(':', name); ends && option == "--latency")
             return set_round_trip(ends->first, ends->second, *value);

@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/service/text/odd_characters.hpp>
+#include <quoratectl/common/unused_flags.hpp>
 #include <sstream>
 #include <string>
 #include <string_view>
@@ -28,6 +29,9 @@ namespace analysis = quorate::analysis;
 
 constexpr std::string_view usage =
     R"usage(quorum_lab: analyzes quorum systems and finds the best one for your nodes
+
+Example:
+  quorum_lab leaders "majority of (a,b,c)" --latency a:b=2ms,a:c=80ms,b:c=75ms
 
 Commands:
   show SYSTEM                      Print a quorum system's quorums, fault tolerance and safety.
@@ -59,6 +63,8 @@ Options may appear anywhere on the command line.
                                 distinct, where no two candidates use the same term.
   --down P                      The probability that a node is down (default: 0.01).
   --digits N                    Significant digits of latencies and rates (default: 4).
+  --version                     Print the version.
+Durations (MS, and --seconds) may have a unit, as in 500us or 2m.
 
 Options that describe the nodes:
   --nodes a,b,c                 Nodes in addition to those of the systems; at most 16 in total.
@@ -240,6 +246,26 @@ lab::outcome add_witnesses(command& c, lab::options const& o) {
     return std::nullopt;
 }
 
+void warn_of_unused_flags(std::string const& verb, lab::options const& o,
+                          quoratectl::unused_flags const& unused) {
+    auto const only_if = [&](bool is_used, std::string_view flags) {
+        if (!is_used) unused.warn(flags, "on " + verb);
+    };
+    bool const searches = verb == "search" || verb == "advise";
+    bool const rates_raft = searches || verb == "leaders";
+    bool const has_goal = searches || verb == "strategy" || verb.starts_with("plot");
+    bool const uses_nodes = rates_raft || has_goal;
+    only_if(searches, "--survive,--survive-zones,--seed,--effort,--seconds");
+    only_if(searches || verb == "change", "--terms");
+    only_if(rates_raft, "--clients,--lease");
+    only_if(rates_raft || verb == "strategy", "--digits");
+    only_if(has_goal, "--minimize,--capacity-min,--latency-max,--network-max,--resilience");
+    only_if(uses_nodes, "--capacity,--read-capacity,--write-capacity,--latency");
+    only_if(uses_nodes && verb != "plot load", "--reads");
+    only_if(uses_nodes || o.describes("--witness"), "--nodes,--zone");
+    only_if(verb == "advise" || (!uses_nodes && verb != "picture"), "--down");
+}
+
 int run(command& c, lab::options const& o) {
     if (auto const bad = check_count(c.verb, c.designs.size()); !bad.empty()) return wrong(bad);
     if (auto const bad = o.describes("--witness") ? add_witnesses(c, o) : std::nullopt)
@@ -255,8 +281,11 @@ int run(command& c, lab::options const& o) {
 
 int main(int argc, char** argv) {
     lab::options o;
-    if (auto const bad = lab::parse({argv + 1, argv + argc}, o); !bad.empty()) return wrong(bad);
-    if (o.help) return std::cout << usage, 0;
+    std::vector<std::string> const arguments(argv + 1, argv + argc);
+    if (auto const bad = lab::parse(arguments, o); !bad.empty()) return wrong(bad);
+    if (o.help) std::cout << usage;
+    if (o.version) std::cout << quorate::service::version_line("quorum_lab");
+    if (o.help || o.version) return 0;
     if (o.words.empty()) return std::cerr << usage, 2;
     auto word = o.words.begin();
     command c{*word++, {}, {}, {}};
@@ -280,5 +309,7 @@ int main(int argc, char** argv) {
         if (!d) return 1;
         c.designs.push_back(std::move(*d));
     }
-    return run(c, o);
+    auto const code = run(c, o);
+    if (code == 0) warn_of_unused_flags(c.verb, o, {"quorum_lab", arguments});
+    return code;
 }

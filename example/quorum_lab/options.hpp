@@ -13,6 +13,7 @@
 #include <quorate/analysis/search.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/text/odd_characters.hpp>
+#include <quorate/service/text/units.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
@@ -47,6 +48,7 @@ struct options {
     bool distinct = false;
     bool lease = false;
     bool help = false;
+    bool version = false;
 
     bool describes(std::string_view name) const {
         return std::ranges::count(of_nodes, name, &option::name) != 0;
@@ -60,6 +62,17 @@ inline std::optional<double> number_of(std::string_view text) {
     auto const value = std::strtod(terminated.c_str(), &end);
     if (text.empty() || *end != '\0' || !std::isfinite(value) || value < 0) return std::nullopt;
     return value;
+}
+
+inline constexpr double millisecond = 1e6;  ///< in nanoseconds
+
+/// A bare number, or a duration such as "80ms" in multiples of `unit` nanoseconds.
+inline std::optional<double> time_of(std::string_view text, double unit) {
+    if (auto const bare = number_of(text)) return bare;
+    auto const time =
+        quorate::service::parse_amount(text, quorate::service::dimension::nanoseconds, 1);
+    if (!time) return std::nullopt;
+    return static_cast<double>(*time) / unit;
 }
 
 /// The text before the first separator and behind it, without blanks; nothing if there is none.
@@ -103,6 +116,7 @@ struct number_option {
     bool is_whole;
     std::string_view bounds;
     void (*set)(options&, double);
+    double time_unit = 0;  ///< of a duration, in nanoseconds
 };
 
 inline constexpr number_option number_options[] = {
@@ -110,7 +124,7 @@ inline constexpr number_option number_options[] = {
     {"--capacity-min", 1e-3, 1e15, false, "requests a second, from 0.001 to 1e15",
      [](options& o, double v) { o.goal.load_max = 1 / v; }},
     {"--latency-max", 0, 1e9, false, "milliseconds, from 0 to 1e9",
-     [](options& o, double v) { o.goal.latency_max = v; }},
+     [](options& o, double v) { o.goal.latency_max = v; }, millisecond},
     {"--network-max", 1, 32, false, "a number of nodes, from 1 to 32",
      [](options& o, double v) { o.goal.network_max = v; }},
     {"--resilience", 0, 32, true, "a whole number from 0 to 32",
@@ -123,13 +137,14 @@ inline constexpr number_option number_options[] = {
      [](options& o, double v) { o.search.seed = static_cast<std::uint64_t>(v); }},
     {"--effort", 1e-3, 1e6, false, "from 0.001 to 1000000",
      [](options& o, double v) { o.search.steps_max = static_cast<std::uint64_t>(v * 1e9); }},
-    {"--seconds", 0, 1e6, false, "from 0 to 1000000", [](options& o, double v) { o.seconds = v; }},
+    {"--seconds", 0, 1e6, false, "from 0 to 1000000", [](options& o, double v) { o.seconds = v; },
+     1000 * millisecond},
     {"--digits", 1, 15, true, "a whole number from 1 to 15",
      [](options& o, double v) { o.digits = static_cast<int>(v); }},
 };
 
 inline std::string read_number(number_option const& known, std::string const& value, options& o) {
-    auto const v = number_of(value);
+    auto const v = known.time_unit > 0 ? time_of(value, known.time_unit) : number_of(value);
     if (!v || *v < known.least || *v > known.most || (known.is_whole && *v != std::floor(*v)))
         return std::string{known.name} + " must be " + std::string{known.bounds};
     known.set(o, *v);
@@ -170,6 +185,7 @@ inline std::string parse(std::vector<std::string> const& words, options& o) {
         return is_known ? "" : "--minimize must be raft, load, latency or network";
     });
     t.add({"--lease", "", "", service::assign_to(o.lease, true)});
+    t.add_version(o.version);
     t.add_words([&o](text before, text word) {
         o.words.push_back(word);
         o.option_before.push_back(before);

@@ -14,6 +14,7 @@
 #include <quorate/service/process/flags.hpp>
 #include <quorate/sim/campaign.hpp>
 #include <quorate/sim/fleet_simulation.hpp>
+#include <quoratectl/common/unused_flags.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -45,6 +46,7 @@ struct options {
     bool sessions = false;
     bool fleet = false;
     bool witnesses = false;
+    bool version = false;
     std::optional<std::string> run_name;
     std::optional<sim::replay> only;
 
@@ -78,6 +80,7 @@ service::flag_table flags_of(options& o) {
            "prints a hash of the events of each run. If two builds print different hashes, they "
            "behave differently",
            assign_to(o.traces, true)});
+    t.add_version(o.version);
     return t;
 }
 
@@ -158,12 +161,12 @@ int main(int argc, char** argv) {
     bool wants_help = false;
     std::vector<std::string> const arguments(argv + 1, argv + argc);
     if (auto const bad = flags.parse(arguments, wants_help); !bad.empty()) return fail(bad);
-    if (wants_help) {
-        std::cout << usage << flags.help();
-        return 0;
-    }
+    if (wants_help) std::cout << usage << flags.help();
+    if (o.version) std::cout << service::version_line("simulate");
+    if (wants_help || o.version) return 0;
     if (o.fleet && o.sessions) return fail("give --fleet or --sessions, not both");
     if (!o.run_name) return run_all(o);
+    quoratectl::unused_flags{"simulate", arguments}.warn("--seeds,--first", "with --run");
     if (o.witnesses && !o.run_name->starts_with('w')) o.run_name = 'w' + *o.run_name;
     o.only = sim::parse_replay(*o.run_name, 0, o.planner());
     return o.only

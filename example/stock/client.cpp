@@ -12,6 +12,8 @@
 #include <exception>
 #include <iostream>
 #include <quorate/client.hpp>
+#include <quorate/service/process/flag.hpp>
+#include <quorate/version.hpp>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -29,14 +31,22 @@ constexpr char const* usage = R"(usage: stock_client HOST:PORT[,HOST:PORT...] CO
   take ARTICLE COUNT        takes from the stock; exits with 1 if too few are left
   left ARTICLE              prints the count
   watch ARTICLE             prints the count, and again whenever it changes
-  load [SECONDS [WRITES]]   writes for SECONDS (default 0: until SIGINT or SIGTERM) with WRITES
+  load [TIME [WRITES]]      writes for TIME (default 0: until SIGINT or SIGTERM) with WRITES
                             in flight (default 64), then checks that each was applied exactly once
+TIME is like 90s or 5m, or a number of seconds. --version prints the version.
 The environment variable QUORATE_TOKEN may hold a token.
 )";
 
 std::uint32_t number(std::string const& text) {
     if (auto const value = quorate::service::parse_digits<std::uint32_t>(text)) return *value;
     throw std::invalid_argument{"'" + text + "': expected a number from 0 to 4294967295"};
+}
+
+std::chrono::seconds duration_of(std::string const& text) {
+    std::chrono::seconds time{};
+    auto const read = quorate::service::duration_into<std::chrono::seconds>(time, 0, UINT32_MAX);
+    if (auto const bad = read("TIME", text); !bad.empty()) throw std::invalid_argument{bad};
+    return time;
 }
 
 /// Waits until the count is not `last`. Throws if the cluster stays unreachable.
@@ -70,7 +80,7 @@ asio::awaitable<int> run(quorate::client_options options, std::vector<std::strin
         while (std::cout << count << std::endl && verb == "watch")
             count = co_await next_count(shop, left, count);
     } else if (verb == "load" && args.size() <= 3) {
-        std::chrono::seconds const time{args.size() > 1 ? number(args[1]) : 0};
+        auto const time = duration_of(args.size() > 1 ? args[1] : "0");
         load writes{shop, args.size() > 2 ? number(args[2]) : 64};
         co_return co_await writes.run(time);
     } else {
@@ -83,6 +93,10 @@ asio::awaitable<int> run(quorate::client_options options, std::vector<std::strin
 }  // namespace stock_client
 
 int main(int argc, char** argv) try {
+    if (argc == 2 && std::string_view{argv[1]} == "--version") {
+        std::cout << "stock_client " QUORATE_VERSION_STRING "\n";
+        return 0;
+    }
     if (argc == 2 && std::string_view{argv[1]} == "--help")
         return std::cout << stock_client::usage, 0;
     if (argc < 3) return std::cerr << stock_client::usage, 2;

@@ -147,7 +147,7 @@ ending run_file_command(options const& o, servers& all) {
     if (o.words.size() != 2)
         return fail(wrong_arguments, o.words[0] + " takes one argument: the backup's file");
     if (o.is_command("verify")) return verify_backup(o.words[1]);
-    return take_backup(all, o.words[1], o.rate << 20U);
+    return take_backup(all, o.words[1], o.rate);
 }
 
 }  // namespace

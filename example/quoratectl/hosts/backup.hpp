@@ -89,7 +89,7 @@ inline ending back_up_hosts(options const& o, credentials const& own, host_reque
     constexpr std::size_t parallel_max = 8;
     quorate::backups::host_backup_writer writer;
     if (auto const bad = writer.open(request.directory)) return fail(exit_code::refused, bad.text);
-    group_fetcher fetcher{writer, o.rate << 20U};
+    group_fetcher fetcher{writer, o.rate};
     auto run = rounds{o, own, request, std::min(parallel, parallel_max)}.run(
         [&](step_sender& sender, step const& s) { return fetcher.fetch(sender, s); });
     if (run.is_complete()) run.refusal = writer.finish().text;

@@ -55,26 +55,25 @@ struct catalog_command {
 
 struct catalog_syntax {
     std::string_view words;
-    std::string_view arguments;
     char const* route;  ///< below /v1/catalog/
 };
 /// In the order of `catalog_verb`.
 inline constexpr catalog_syntax catalog_words[] = {
-    {"replicas", " GROUPS N|default", "replicas"},
-    {"gone", " HOST,... [force]", "hosts"},
-    {"activate", " HOST,...", "hosts"},
-    {"autopilot pause", "", "pause"},
-    {"autopilot resume", "", "resume"},
-    {"autopilot wait", "", ""},
-    {"autopilot", " [pause|resume|wait]", ""},
-    {"catalog adopt", " [gone HOST,...]", "adopt"},
-    {"catalog backup", " FILE", "backup"},
-    {"catalog rebuild", " [FILE] [gone HOST,...] [force]", "rebuild"},
-    {"catalog choose", " GROUPS on HOST [force]", "choose"},
-    {"", "", "create"},
-    {"", "", "destroy"},
-    {"", "", "hosts"},
-    {"", "", "hosts"},
+    {"replicas", "replicas"},
+    {"gone", "hosts"},
+    {"activate", "hosts"},
+    {"autopilot pause", "pause"},
+    {"autopilot resume", "resume"},
+    {"autopilot wait", ""},
+    {"autopilot", ""},
+    {"catalog adopt", "adopt"},
+    {"catalog backup", "backup"},
+    {"catalog rebuild", "rebuild"},
+    {"catalog choose", "choose"},
+    {"", "create"},
+    {"", "destroy"},
+    {"", "hosts"},
+    {"", "hosts"},
 };
 inline std::string path_of(catalog_verb verb) {
     return std::string{"/v1/catalog/"} + catalog_words[static_cast<std::size_t>(verb)].route;
@@ -118,7 +117,7 @@ inline std::variant<catalog_command, std::string> parse_catalog_command(
             (blank != name.npos && !in.take(name.substr(blank + 1))))
             continue;
         read_arguments(in, c);
-        if (auto bad = in.error(name, catalog_words[i].arguments); !bad.empty()) return bad;
+        if (auto bad = in.error(name); !bad.empty()) return bad;
         return c;
     }
     return "usage: catalog adopt|backup|rebuild|choose; 'autopilot' shows the catalog's status";

@@ -15,6 +15,7 @@
 #include "../admin_client.hpp"
 #include "../common/arguments.hpp"
 #include "../common/ending.hpp"
+#include "../common/unused_flags.hpp"
 #include "../settings.hpp"
 #include "backup.hpp"
 #include "catalog_commands.hpp"
@@ -74,7 +75,8 @@ inline std::optional<ending> run_through_catalog(options const& o, credentials c
 }
 
 /// Returns nothing if the command is for a single node or one group.
-inline std::optional<ending> run_host_command(options const& o, credentials const& own) {
+inline std::optional<ending> run_host_command(options const& o, credentials const& own,
+                                              unused_flags const& unused) {
     std::error_code ignored;
     if (o.is_command("verify") && o.words.size() == 2 && o.words[1] != "-" &&
         std::filesystem::is_directory(o.words[1], ignored))
@@ -95,9 +97,12 @@ inline std::optional<ending> run_host_command(options const& o, credentials cons
         return fail(exit_code::wrong_arguments, *error);
     auto const& r = std::get<host_request>(parsed);
     if (r.verb <= host_verb::groups) return list_hosts(o, own, r);
-    if (auto e = run_through_catalog(o, own, r)) return e;
-    if (r.verb == host_verb::backup && !r.plan) return back_up_hosts(o, own, r, parallel_of(o));
-    return report_of(r, rounds{o, own, r, parallel_of(o)}.run());
+    if (auto e = run_through_catalog(o, own, r)) {
+        unused.warn("--parallel", "on the work of a catalog");
+        return e;
+    }
+    if (r.verb == host_verb::backup && !r.plan) return back_up_hosts(o, own, r, o.parallel);
+    return report_of(r, rounds{o, own, r, o.parallel}.run());
 }
 
 /// After `--group G remove ID`: waits until that host, if it answers, has deleted its replica.

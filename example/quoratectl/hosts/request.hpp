@@ -22,27 +22,26 @@ namespace quoratectl {
 
 struct host_syntax {
     std::string_view word;
-    std::string_view arguments;
     std::string_view participle;  ///< what has happened to a group
 };
 
 /// In the order of `host_verb`.
 inline constexpr host_syntax host_words[] = {
-    {"hosts", "", ""},
-    {"groups", " [GROUPS] [trouble]", ""},
-    {"create", " GROUPS [on HOST,...] [force]", "created"},
-    {"destroy", " GROUPS [force]", "destroyed"},
-    {"drop", " GROUPS [on HOST,... [working]] [force]", "dropped"},
-    {"add", " GROUPS HOST,... [force]", "extended"},
-    {"move", " GROUPS FROM TO [force]", "moved"},
-    {"drain", " HOST [to HOST,...] [force]", "moved"},
-    {"replace", " LOST NEW [force]", "moved"},
-    {"upgrade", " [GROUPS] [force]", "upgraded"},
-    {"backup", " DIRECTORY [except GROUPS] [force]", "backed up"},
-    {"address", " HOST [force]", "updated"},
-    {"remove", " GROUPS HOST [force]", "reduced"},
-    {"priority", " GROUPS HOST N [force], or priority GROUPS spread", "updated"},
-    {"transfer", " GROUPS to|from HOST", "transferred"},
+    {"hosts", ""},
+    {"groups", ""},
+    {"create", "created"},
+    {"destroy", "destroyed"},
+    {"drop", "dropped"},
+    {"add", "extended"},
+    {"move", "moved"},
+    {"drain", "moved"},
+    {"replace", "moved"},
+    {"upgrade", "upgraded"},
+    {"backup", "backed up"},
+    {"address", "updated"},
+    {"remove", "reduced"},
+    {"priority", "updated"},
+    {"transfer", "transferred"},
 };
 inline host_syntax const& syntax_of(host_verb verb) {
     return host_words[static_cast<std::size_t>(verb)];
@@ -131,8 +130,7 @@ public:
             fail(request_.verb == host_verb::replace
                      ? new_id_advice(std::to_string(request_.from.value))
                      : "replicas cannot move to the host that they leave");
-        auto const& syntax = syntax_of(request_.verb);
-        if (auto bad = error(syntax.word, syntax.arguments); !bad.empty()) return bad;
+        if (auto bad = error(syntax_of(request_.verb).word); !bad.empty()) return bad;
         return request_;
     }
 

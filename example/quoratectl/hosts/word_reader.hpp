@@ -12,6 +12,7 @@
 #include <string>
 #include <string_view>
 #include <vector>
+#include "../command_table.hpp"
 #include "../common/seen_server.hpp"
 
 namespace quoratectl {
@@ -23,9 +24,9 @@ public:
 
     std::span<std::string const> rest() const { return words_.subspan(at_); }
     /// What is wrong with the words, including any that were not read; empty if nothing is.
-    std::string error(std::string_view command, std::string_view arguments) {
+    std::string error(std::string_view command) {
         if (!rest().empty()) fail(service::in_quotes(words_[at_]) + " is an unexpected argument");
-        return error_.empty() ? "" : (error_ + "; usage: ").append(command).append(arguments);
+        return error_.empty() ? "" : concat({error_, "; usage: ", usage_for_hosts(command)});
     }
 
     std::uint8_t read_number(char const* what, int low, int high) {

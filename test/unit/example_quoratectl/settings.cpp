@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <quoratectl/machine_request.hpp>
 #include <quoratectl/settings.hpp>
 #include <string>
 #include <vector>
@@ -34,6 +35,19 @@ BOOST_FIXTURE_TEST_CASE(options_win_over_the_environment, command_line) {
     BOOST_TEST(read({"verify", "file"}, {"bad", "bad"}) == "");
 }
 
+BOOST_FIXTURE_TEST_CASE(amounts_take_units_and_bare_numbers_keep_theirs, command_line) {
+    BOOST_TEST(read({"backup", "f", "--wait", "2m", "--rate", "500K"}) == "");
+    BOOST_TEST((options.wait.count() == 120 && options.rate == 512'000));
+    BOOST_TEST(read({"backup", "f", "--wait", "2", "--rate", "2"}) == "");
+    BOOST_TEST((options.wait.count() == 2 && options.rate == 2'097'152));
+    for (auto const* const age : {"1500", "1.5s"}) {
+        BOOST_TEST(read({"query", "left", "--within", age}) == "");
+        quoratectl::machine_request request;
+        BOOST_TEST(quoratectl::read_machine_request(options, request) == "");
+        BOOST_TEST(request.parameter == "?within=1500");
+    }
+}
+
 BOOST_FIXTURE_TEST_CASE(wrong_arguments_are_named, command_line) {
     BOOST_TEST(read({"members"}, {}).starts_with("--at is needed"));
     BOOST_TEST(read({"members"}, {"a"}).starts_with("QUORATE_AT: 'a' lacks the port"));
@@ -42,7 +56,8 @@ BOOST_FIXTURE_TEST_CASE(wrong_arguments_are_named, command_line) {
     BOOST_TEST(read({"members", "--cert", "a"}) == "--cacert is needed with --cert");
     BOOST_TEST(read({"members", "--cacert=/none"}).starts_with("--cacert /none: "));
     BOOST_TEST(read({"members", "--trust-network=no"}) == "--trust-network takes no value");
-    BOOST_TEST(read({"members", "--rate", "0"}) == "--rate: '0' is not a number from 1 to 1000000");
+    BOOST_TEST(read({"members", "--rate", "0"}).starts_with("--rate: '0' is not a size from 64K"));
+    BOOST_TEST(read({"memebrs"}, {}) == "unknown command 'memebrs'; did you mean 'members'?");
     BOOST_TEST(read({"members", "--token-file", "/"}).starts_with("--token-file: cannot read /"));
 }
 
