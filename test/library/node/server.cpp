@@ -315,21 +315,19 @@ BOOST_AUTO_TEST_CASE(a_client_with_a_session_gets_all_results_from_a_server_with
 }
 
 BOOST_AUTO_TEST_CASE(a_result_without_room_makes_the_outcome_of_an_http_write_unknown) {
-    served_node<printer> s{{.limits = {.memory_bytes_max = 1U << 20U}}};
+    served_node<printer> s{{.limits = {.memory_bytes_max = 512U << 10U}}};
     std::string const body(900'000, ' ');
     auto const whole =
         http_test::request("POST", "/v1/queries/count", body, "Expect: 100-continue\r\n");
-    std::array<std::optional<http_test::caller>, 2> slow;
-    for (auto& c : slow) {
-        c.emplace(s.address).send(whole.substr(0, whole.size() - body.size()));
-        BOOST_REQUIRE(c->read_some().starts_with("HTTP/1.1 100 "));
-    }
+    http_test::caller slow{s.address};
+    slow.send(whole.substr(0, whole.size() - body.size()));
+    BOOST_REQUIRE(slow.read_some().starts_with("HTTP/1.1 100 "));
     BOOST_TEST(s.post("commands/print", R"({"size":200000})").status == 520);
     BOOST_TEST(s.post("commands/print", R"({"size":2000})").status == 200);
 }
 
 BOOST_AUTO_TEST_CASE(bodies_that_are_withheld_cannot_take_all_memory) {
-    served_node s{{.limits = {.memory_bytes_max = 1U << 20U}}};
+    served_node s{{.limits = {.memory_bytes_max = 2U << 20U}}};
     auto const body = std::string(900'000, ' ') + "{}";
     auto const whole =
         http_test::request("POST", "/v1/queries/total", body, "Expect: 100-continue\r\n");

@@ -8,11 +8,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/service/http/body_buffer.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
 #include <string_view>
-#include <utility>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -34,7 +34,7 @@ public:
     std::optional<http_response> read(std::string_view& input, Reserve reserve) {
         while (next_ != part::none) {
             auto const data = input.substr(0, missing_);
-            body_ += data;
+            body_.append(data);
             missing_ -= data.size();
             input.remove_prefix(data.size());
             auto const end = input.find('\n');
@@ -50,7 +50,7 @@ public:
         return std::nullopt;
     }
     bool is_complete() const { return next_ == part::none; }
-    std::string take() { return std::move(body_); }
+    std::string take() { return body_.take(); }
 
 private:
     enum class part : std::uint8_t { size, end_of_chunk, trailer, none };
@@ -98,7 +98,7 @@ private:
     std::size_t extra_bytes_left_;
     part next_ = part::size;   ///< what the next line is
     std::size_t missing_ = 0;  ///< bytes of the current chunk that precede that line
-    std::string body_;
+    body_buffer body_;
 };
 
 }  // namespace quorate::inline v1::service

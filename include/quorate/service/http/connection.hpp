@@ -311,6 +311,7 @@ private:
                                              [this](std::size_t bytes) { return reserve(bytes); });
         if (!request) return;
         hold(0);  // the body is gone after this call, however long the answer takes
+        if (memory_) memory_->expect_body(0);
         service_.run(std::move(*request), client_, http_responder{weak_from_this()});
     }
     http_verdict admit(http_head const& head) {
@@ -327,8 +328,11 @@ private:
         return verdict;
     }
     std::optional<http_response> reserve(std::size_t bytes) {
-        if (bytes != 0 && !has_room(bytes)) return rejection(503, lack_of_memory());
+        if (!memory_) return std::nullopt;
+        if (bytes != 0 && !(memory_->may_expect_body(body_bytes_ + bytes) && has_room(bytes)))
+            return rejection(503, lack_of_memory());
         hold(body_bytes_ += bytes);
+        memory_->expect_body(body_bytes_);
         return std::nullopt;
     }
     bool has_room(std::size_t bytes) { return !memory_ || memory_->may_add(bytes); }

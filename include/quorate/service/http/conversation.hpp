@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <quorate/service/http/body_buffer.hpp>
 #include <quorate/service/http/chunked_body.hpp>
 #include <quorate/service/http/head_parser.hpp>
 #include <quorate/service/http/limits.hpp>
@@ -88,14 +89,8 @@ public:
     std::optional<http_request> advance(Judge judge, Reserve reserve = {}) {
         if ((phase_ == phase::idle || phase_ == phase::head) && read_head())
             admit(judge(request_.head), reserve);
-        if (phase_ == phase::body && chunks_) return read_chunks(reserve);
-        if (phase_ != phase::body || input_.size() < request_.head.content_length)
-            return std::nullopt;
-        auto const size = static_cast<std::size_t>(request_.head.content_length);
-        auto body = input_.substr(0, size);
-        input_.erase(0, size);
-        if (size > limits_.head_bytes_max) input_.shrink_to_fit();
-        return complete(std::move(body));
+        if (phase_ != phase::body) return std::nullopt;
+        return chunks_ ? read_chunks(reserve) : read_body();
     }
 
     /// Writes the response. True if its `source` has to supply the body, by `append_body`.
@@ -141,6 +136,7 @@ public:
     void discard() {
         std::string{}.swap(input_);
         std::string{}.swap(output_);
+        body_ = {};
         chunks_.reset();
     }
 
@@ -212,11 +208,24 @@ private:
             same_word(head.field("Expect"), "100-continue"))
             output_ += "HTTP/1.1 100 Continue\r\n\r\n";
     }
+    std::optional<http_request> read_body() {
+        auto const missing = static_cast<std::size_t>(request_.head.content_length) - body_.size();
+        if (input_.size() < missing) {
+            body_.append(input_);
+            std::string{}.swap(input_);
+            return std::nullopt;
+        }
+        auto body = body_.take(std::string_view{input_}.substr(0, missing));
+        input_.erase(0, missing);
+        if (body.size() > limits_.head_bytes_max) input_.shrink_to_fit();
+        return complete(std::move(body));
+    }
     template <class Reserve>
     std::optional<http_request> read_chunks(Reserve const& reserve) {
         std::string_view rest = input_;
         auto const refusal = chunks_->read(rest, reserve);
         input_.erase(0, input_.size() - rest.size());
+        input_.shrink_to_fit();
         if (refusal) write(*refusal, false);
         if (refusal || !chunks_->is_complete()) return std::nullopt;
         return complete(std::exchange(chunks_, std::nullopt)->take());
@@ -255,6 +264,7 @@ private:
     std::size_t examined_ = 0;  ///< bytes of an incomplete head that were searched for its end
     http_request request_;      ///< without its body
     std::string fields_;        ///< of the verdict on that request
+    body_buffer body_;          ///< the start of a body with a Content-Length
     std::optional<chunked_body> chunks_;  ///< set while a chunked body arrives
     std::string output_;
     std::uint64_t responses_ = 0;

@@ -24,7 +24,7 @@ struct server_limits {
     std::size_t body_bytes_max = 1U << 20U;
     /// Of an encoded command on the stream. `node_options::entry_bytes_max` applies too.
     std::size_t command_bytes_max = 16U << 20U;
-    /// For the requests and answers of all connections. Each may hold 64 KiB in any case. A host's
+    /// For the requests and answers of all connections. doc/serve.md has the exceptions. A host's
     /// port admits one read or write in flight for each KiB of it. A write whose result does not
     /// fit ends with outcome_unknown; repeating it in its session returns the result.
     std::size_t memory_bytes_max = service::client_bytes_max;

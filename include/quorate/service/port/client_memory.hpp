@@ -44,6 +44,7 @@ private:
 
     std::size_t bytes_max_;
     std::size_t used_ = 0;
+    std::size_t arriving_ = 0;         // the part of that for unfinished bodies
     void const* beyond_ = nullptr;     // the share that may exceed the budget now
     boost::asio::steady_timer freed_;  // never expires; cancelled to wake the waiters
 };
@@ -58,7 +59,10 @@ public:
     explicit memory_share(std::shared_ptr<client_memory> all) : all_{std::move(all)} {}
     memory_share(memory_share const&) = delete;
     memory_share& operator=(memory_share const&) = delete;
-    ~memory_share() { hold(0); }
+    ~memory_share() {
+        expect_body(0);
+        hold(0);
+    }
 
     /// Records how many bytes the connection holds now.
     void hold(std::size_t bytes) {
@@ -76,6 +80,20 @@ public:
         if (!all_->beyond_) all_->beyond_ = this;
         return all_->beyond_ == this;
     }
+    /// Whether the connection may collect a body of this size, if `may_add` agrees too. Clients
+    /// decide how long a body stays unfinished, so the exceptions of `may_add` do not apply: a body
+    /// must fit, be tiny, or be the only one. Large bodies leave an eighth to the small ones.
+    bool may_expect_body(std::size_t bytes) const {
+        auto const others = all_->arriving_ - arriving_;
+        auto const limit = all_->bytes_max_ - (bytes <= free_bytes ? 0 : all_->bytes_max_ / 8);
+        return bytes <= tiny_body_bytes || others == 0 ||
+               (others < limit && bytes <= limit - others);
+    }
+    /// Records the size of the body that is arriving; 0 if there is none.
+    void expect_body(std::size_t bytes) {
+        all_->arriving_ -= std::exchange(arriving_, bytes <= tiny_body_bytes ? 0 : bytes);
+        all_->arriving_ += arriving_;
+    }
     /// The bytes of this connection for which others may be waiting; 0 if the budget suffices.
     std::size_t in_the_way() const {
         bool const is_large = bytes_ > free_bytes || all_->beyond_ == this;
@@ -83,8 +101,11 @@ public:
     }
 
 private:
+    static constexpr std::size_t tiny_body_bytes = 4096;
+
     std::shared_ptr<client_memory> all_;
     std::size_t bytes_ = 0;
+    std::size_t arriving_ = 0;
 };
 
 }  // namespace quorate::inline v1::service

@@ -73,7 +73,8 @@ public:
             expected_.reset();
             if (auto request = admit(*head, *body)) return request;
         }
-        input_.trim();
+        if (expected_bytes() > small_bytes) input_.fit(expected_bytes());
+        else input_.trim();
         return std::nullopt;
     }
 
@@ -95,9 +96,11 @@ public:
     /// Whether the client may stay silent. Within a frame it may not, because that holds memory.
     bool excuses_silence() const { return is_busy() && !(expected_ && wants_input()); }
     bool has_ended() const { return is_finishing_ && !is_busy(); }
+    /// The size of the body that is arriving; 0 between frames.
+    std::size_t expected_bytes() const { return expected_.value_or(0); }
     /// The memory that it holds, or has promised to the frame that is arriving.
     std::size_t bytes() const {
-        return std::max(input_.buffered(), expected_.value_or(0)) + output_.size();
+        return std::max(input_.buffered(), expected_bytes()) + output_.size();
     }
 
     /// Moves output to `out`, until that has `bytes_max` bytes.

@@ -128,6 +128,20 @@ public:
     }
     /// The bytes that were received and not popped.
     std::size_t buffered() const { return input_.size() - begin_; }
+    /// The size of the buffer, in bytes.
+    std::size_t capacity() const { return input_.capacity(); }
+    /// Sizes the buffer for the next frame, whose body has this size; growing would take up to
+    /// twice as much. Invalidates the result of `body`.
+    void fit(std::size_t body_bytes) {
+        // A head alone must not cause an allocation that may fail.
+        if (body_bytes > fitted_bytes_max) return;
+        auto const needed = frame_head::bytes + body_bytes + read_bytes_max;
+        if (needed <= capacity() && capacity() <= needed + read_bytes_max) return;
+        std::string fitted;
+        fitted.reserve(needed);
+        fitted.append(input_, begin_).swap(input_);
+        begin_ = 0;
+    }
     /// Frees the memory that a large frame has left. Invalidates the result of `body`.
     void trim() {
         if (input_.capacity() <= kept_bytes_max || buffered() > kept_bytes_max / 2) return;
@@ -137,6 +151,8 @@ public:
 
 private:
     static constexpr std::size_t kept_bytes_max = 64U << 10U;
+    static constexpr std::size_t read_bytes_max = 16U << 10U;  ///< may follow the end of a frame
+    static constexpr std::size_t fitted_bytes_max = 128U << 20U;
 
     std::string input_;
     std::size_t begin_ = 0;

@@ -81,7 +81,9 @@ private:
     receiver_pointer receiver() { return {shared_from_this(), &receiver_}; }
 
     void run() {
-        auto const has_room = [this](std::size_t bytes) { return may_add(bytes); };
+        auto const has_room = [this](std::size_t bytes) {
+            return memory_.may_expect_body(bytes) && may_add(bytes);
+        };
         auto const now = service_metrics::clock::now();
         while (auto const request = conversation_->next(has_room))
             std::visit(
@@ -89,6 +91,7 @@ private:
                     on({to.number, to.group, desks_.metrics->route_of(m), now, to.release}, m);
                 },
                 request->what);
+        memory_.expect_body(conversation_->expected_bytes());
         memory_.hold(conversation_->bytes());
     }
     void take(std::string& out, std::size_t bytes_max) {
@@ -183,6 +186,7 @@ private:
     /// Writes go on, since they may have been appended.
     void close() {
         conversation_.reset();
+        memory_.expect_body(0);
         memory_.hold(0);
         call_desk::cancel_reads(receiver_);
         desks_.watches->cancel(receiver_);

@@ -321,4 +321,16 @@ BOOST_AUTO_TEST_CASE(a_conversation_that_is_finished_answers_its_request_and_no_
     BOOST_TEST(out.find("Connection: close") != std::string::npos);
 }
 
+BOOST_AUTO_TEST_CASE(a_body_of_several_blocks_arrives_whole_in_any_pieces) {
+    std::string body;
+    while (body.size() < 0x3000) body += std::to_string(1000 + body.size() / 4);
+    auto const both = post("/a", body) + chunked("/b") + "3000\r\n" + body + "\r\n0\r\n\r\n";
+    auto const expected = "POST /a " + body + ";POST /b " + body + ";";
+    for (std::size_t const piece : {7U, 4096U, 5000U, 30'000U}) {
+        server s;
+        s.send(both, piece);
+        BOOST_TEST((s.executed == expected), piece);
+    }
+}
+
 BOOST_AUTO_TEST_SUITE_END()

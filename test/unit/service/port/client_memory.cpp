@@ -70,4 +70,23 @@ BOOST_FIXTURE_TEST_CASE(a_connection_that_ends_gives_back_what_it_held, budget_o
     BOOST_TEST(waits.may_add(10 * mebibyte));
 }
 
+BOOST_FIXTURE_TEST_CASE(unfinished_bodies_stay_within_the_budget, budget_of_ten_mebibytes) {
+    service::memory_share next{all};
+    {
+        service::memory_share others{all};
+        others.expect_body(8 * mebibyte);
+        BOOST_TEST(next.may_expect_body(3 * mebibyte / 4));
+        BOOST_TEST(!next.may_expect_body(3 * mebibyte / 4 + 1));
+        others.expect_body(10 * mebibyte - 60'000);
+        BOOST_TEST(next.may_expect_body(60'000));
+        BOOST_TEST(!next.may_expect_body(60'001));
+        next.expect_body(4096);
+        BOOST_TEST(others.may_expect_body(20 * mebibyte));
+        others.expect_body(20 * mebibyte);
+        BOOST_TEST(next.may_expect_body(4096));
+        BOOST_TEST(!next.may_expect_body(4097));
+    }
+    BOOST_TEST(next.may_expect_body(20 * mebibyte));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

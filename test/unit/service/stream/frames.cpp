@@ -140,4 +140,18 @@ BOOST_AUTO_TEST_CASE(a_body_is_exactly_one_message_but_a_view_may_grow) {
     BOOST_TEST(parse_message<view_message>(bytes_of(body(view_message{}) + "x")).has_value());
 }
 
+BOOST_AUTO_TEST_CASE(a_fitted_reader_takes_little_more_than_its_frame) {
+    frame_reader in;
+    for (std::size_t const size : {600'000U, 70'000U}) {
+        auto const whole = frame(1, write_message{.command = bytes_of(std::string(size, 'x'))});
+        for (std::size_t at = 0; at < whole.size(); at += 16'000) {
+            in.receive(whole.substr(at, 16'000));
+            in.fit(in.head()->size);
+            BOOST_REQUIRE(in.capacity() < size + 20'000);
+        }
+        BOOST_TEST((chars_of(*in.body(*in.head())) == whole.substr(frame_head::bytes)));
+        in.pop(*in.head());
+    }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
