@@ -79,7 +79,7 @@ public:
     /// Reads the access file and the files of TLS again, and blocks for that. Connections and
     /// downloads whose right is gone are closed. The outcome is logged. What cannot be read
     /// stays valid as it was, and the result names the file: option_invalid, certificate_invalid.
-    failure reload() { return port_.reload ? port_.reload() : failure{}; }
+    failure reload() { return port_.reload ? port_.reload(service::port_files::all) : failure{}; }
 
     /// Closes the port and its connections, in the background. A change that was begun continues.
     void close() {

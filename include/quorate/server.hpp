@@ -116,7 +116,7 @@ public:
     /// Reads the access file and the files of TLS again, and blocks for that. Streams and waiting
     /// requests whose right is gone are closed. The outcome is logged. What cannot be read stays
     /// valid as it was, and the result names the file: option_invalid, certificate_invalid.
-    failure reload() { return port_.reload ? port_.reload() : failure{}; }
+    failure reload() { return port_.reload ? port_.reload(service::port_files::all) : failure{}; }
 
     /// Stops taking connections and requests, ends watches with not_running, and sends the answers
     /// to the other requests that it has taken. It does not stop the node.

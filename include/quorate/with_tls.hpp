@@ -23,6 +23,7 @@ struct with_tls : service::any_tls {
     /// `authorities`, every client must show a certificate that one of them has signed.
     with_tls(std::string certificate_file, std::string key, std::string authorities = {}) {
         verifies_clients = !authorities.empty();
+        files = {certificate_file, key, authorities};
         transports::tls_credentials credentials{
             {std::move(certificate_file), std::move(key), std::move(authorities), false}};
         load = [credentials]() mutable { return credentials.load(); };

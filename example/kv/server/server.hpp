@@ -86,12 +86,14 @@ private:
         return n;
     }
 
-    /// Reads the users and certificates, now and on SIGHUP. Returns what is wrong.
+    /// Reads the users and certificates, now and when they change. Returns what is wrong.
     std::string load_files() {
         auto& files = process_.files;
         if (!options_.users.empty()) {
             backend_.logins = &logins_.emplace(network_, options_.users);
-            files.add({"--users", [this] { return load_users(); }});
+            files.add({.option = "--users",
+                       .files = {{options_.users}, [this] { return logins_->read_file(); }},
+                       .loaded = [this] { use_users(); }});
         }
         files.add_certificate("--client-tls", client_tls_);
         files.add_certificate("--peer-tls", peer_tls_);
@@ -100,10 +102,9 @@ private:
         };
         return files.load();
     }
-    std::string load_users() {
-        auto error = logins_->load();
+    void use_users() {
+        logins_->use_file();
         if (!logins_->warning().empty()) process_.log().warn("--users: " + logins_->warning());
-        return error;
     }
 
     std::string open_ports() {

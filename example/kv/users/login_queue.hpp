@@ -64,14 +64,20 @@ public:
         boost::asio::post(worker_.get_executor(), [] { ::setpriority(PRIO_PROCESS, 0, 10); });
     }
 
-    /// Reads the file, also again. If anything is wrong with it, gives that in one line, and the
-    /// users stay as they were.
-    std::string load() {
+    /// Reads the file for `use_file`, and returns what is wrong with it. Any thread may call it,
+    /// but not during another call of either function.
+    std::string read_file() {
         std::vector<user> users;
         if (auto error = read_users(path_, users); !error.empty()) return error;
         // Later loads follow symbolic links again, but not a new working directory.
         std::error_code ec;
         if (auto const fixed = std::filesystem::absolute(path_, ec); !ec) path_ = fixed.string();
+        read_ = std::move(users);
+        return "";
+    }
+    /// Replaces the users. Call it once after each successful `read_file`.
+    void use_file() {
+        auto users = std::exchange(read_, {});
         warning_ = warn_of_old_hashes(users);
         std::vector<std::shared_ptr<account>> accounts;
         for (auto& u : users) {
@@ -81,7 +87,6 @@ public:
                 same != accounts_.end() ? *same : std::make_shared<account>(account{std::move(u)}));
         }
         accounts_ = std::move(accounts);
-        return "";
     }
     /// What the operator should know of the users that were read last; empty if nothing.
     std::string const& warning() const { return warning_; }
@@ -172,6 +177,7 @@ private:
 
     boost::asio::io_context& network_;
     std::string path_;
+    std::vector<user> read_;
     std::string warning_;
     std::vector<std::shared_ptr<account>> accounts_;
     fair_queue<std::shared_ptr<attempt>> waiting_;

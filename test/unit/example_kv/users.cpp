@@ -21,6 +21,12 @@ BOOST_AUTO_TEST_SUITE(example_kv_users)
 
 namespace {
 
+std::string load(kv::login_queue& logins) {
+    auto error = logins.read_file();
+    if (error.empty()) logins.use_file();
+    return error;
+}
+
 /// Cheap hashes: what a slow one costs is not the point here.
 std::string line(std::string const& name, std::string const& may, std::string const& password) {
     return name + " " + may + " " + kv::hash_password(password, "$6$", 1000) + "\n";
@@ -150,7 +156,7 @@ struct clients : users_file {
 
 BOOST_FIXTURE_TEST_CASE(who_knows_the_password_is_let_in_again_and_again, clients) {
     write(line("a", "read", "x") + line("b", "write", "y"));
-    BOOST_REQUIRE(logins.load() == "");
+    BOOST_REQUIRE(load(logins) == "");
     for (int round = 0; round < 2; ++round) {
         begin("a", "x");
         BOOST_TEST(ends_of(1) == "a");
@@ -165,7 +171,7 @@ BOOST_FIXTURE_TEST_CASE(who_knows_the_password_is_let_in_again_and_again, client
 BOOST_FIXTURE_TEST_CASE(an_old_and_a_new_password_count_while_both_are_there, clients) {
     auto const fresh = line("a", "read", "new");
     write(line("a", "read", "old") + fresh);
-    BOOST_REQUIRE(logins.load() == "");
+    BOOST_REQUIRE(load(logins) == "");
     for (int round = 0; round < 2; ++round) {
         begin("a", "new");
         begin("a", "old");
@@ -178,7 +184,7 @@ BOOST_FIXTURE_TEST_CASE(an_old_and_a_new_password_count_while_both_are_there, cl
     begin("a", "new");
     ends_of(1);
     write(fresh);
-    BOOST_REQUIRE(logins.load() == "");
+    BOOST_REQUIRE(load(logins) == "");
     BOOST_TEST(!logins.has(late));
     BOOST_TEST(logins.has(last));
     begin("a", "old");
@@ -188,7 +194,7 @@ BOOST_FIXTURE_TEST_CASE(an_old_and_a_new_password_count_while_both_are_there, cl
 BOOST_FIXTURE_TEST_CASE(machines_take_turns, clients) {
     write(line("a", "read", "x") + line("b", "read", "x") + line("c", "read", "x") +
           line("d", "read", "x"));
-    BOOST_REQUIRE(logins.load() == "");
+    BOOST_REQUIRE(load(logins) == "");
     begin("a", "x");
     auto const gone = begin("b", "x");
     begin("c", "x");
@@ -205,7 +211,7 @@ BOOST_FIXTURE_TEST_CASE(machines_take_turns, clients) {
 // Whoever guesses need not wait for the answer "no", since a right password is answered at once.
 BOOST_FIXTURE_TEST_CASE(who_guesses_much_waits_for_hashes_again, clients) {
     write(line("a", "read", "x") + line("b", "read", "x"));
-    BOOST_REQUIRE(logins.load() == "");
+    BOOST_REQUIRE(load(logins) == "");
     begin("a", "x");
     begin("b", "x");
     BOOST_TEST(ends_of(2) == "a b");
@@ -219,7 +225,7 @@ BOOST_FIXTURE_TEST_CASE(who_guesses_much_waits_for_hashes_again, clients) {
 // They took turns with each other only.
 BOOST_FIXTURE_TEST_CASE(two_machines_that_flood_it_do_not_keep_out_a_third_one, clients) {
     write(line("a", "read", "x") + line("b", "read", "x"));
-    BOOST_REQUIRE(logins.load() == "");
+    BOOST_REQUIRE(load(logins) == "");
     for (int i = 0; i < 5; ++i)
         for (auto const* const from : {"10.0.0.1", "2001:db8::1", "2001:db8::2"})
             begin("a", "x", from);
@@ -231,18 +237,18 @@ BOOST_FIXTURE_TEST_CASE(two_machines_that_flood_it_do_not_keep_out_a_third_one, 
 BOOST_FIXTURE_TEST_CASE(a_file_is_read_again_and_a_bad_one_changes_nothing, clients) {
     auto const a = line("a", "read", "x");
     write(a + line("b", "read", "x"));
-    BOOST_REQUIRE(logins.load() == "");
+    BOOST_REQUIRE(load(logins) == "");
     begin("a", "x");
     ends_of(1);
     auto const who = last;
     write("broken");
-    BOOST_TEST(logins.load() != "");
+    BOOST_TEST(load(logins) != "");
     BOOST_TEST(logins.has(who));
     write(line("b", "read", "y") + a);
-    BOOST_TEST(logins.load() == "");
+    BOOST_TEST(load(logins) == "");
     BOOST_TEST(logins.has(who));
     write(line("a", "read", "x"));  // the same password with another salt: it may be a new one
-    BOOST_TEST(logins.load() == "");
+    BOOST_TEST(load(logins) == "");
     BOOST_TEST(!logins.has(who));
 }
 
@@ -256,16 +262,16 @@ BOOST_FIXTURE_TEST_CASE(a_relative_path_follows_its_link_but_not_the_working_dir
     kv::login_queue logins{network, "link"};
     auto const home = fs::current_path();
     fs::current_path(directory.path());
-    auto const at_start = logins.load();
+    auto const at_start = load(logins);
     fs::current_path(home);
     BOOST_TEST(at_start == "");
-    BOOST_TEST(logins.load() == "");
+    BOOST_TEST(load(logins) == "");
 
     path += ".new";
     write("broken");
     fs::remove(link);
     fs::create_symlink(path, link);
-    BOOST_TEST(logins.load().find("line 1") != std::string::npos);
+    BOOST_TEST(load(logins).find("line 1") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -82,7 +82,7 @@ public:
         auto const self = shared_from_this();
         return {address_,
                 [self] { self->close(); },
-                [self] { return self->reload(); },
+                [self](port_files which) { return self->reload(which); },
                 [self](callback<> done) {
                     boost::asio::post(self->strand_,
                                       [self, done = std::move(done)] { self->finish(done); });
@@ -101,13 +101,15 @@ private:
         boost::asio::post(strand_, [self = shared_from_this()] { self->close_port(); });
     }
     /// From any thread. Blocks while it reads.
-    failure reload() {
+    failure reload(port_files which) {
         std::lock_guard const one_at_a_time{reload_guard_};
         std::optional<access_list> fresh;
-        auto bad = read_files(fresh);
-        boost::asio::post(strand_, [self = shared_from_this(), fresh = std::move(fresh), bad] {
+        auto bad = read_files(fresh, which);
+        boost::asio::post(strand_, [self = shared_from_this(), fresh = std::move(fresh), bad,
+                                    which] {
             if (fresh) self->access_ = fresh;
             if (auto const port = self->port_.lock()) port->check_rights();
+            if (bad && which != port_files::all) return;
             if (!bad) return self->hooks_->log("admin: the credentials were reloaded");
             self->hooks_->log("reloading failed, so the old credentials stay in use: " + bad.text,
                               events::severity::warning);
@@ -144,9 +146,12 @@ private:
     }
 
     /// Reads the access file and the files of TLS, each whatever is wrong with the other.
-    failure read_files(std::optional<access_list>& access) const {
-        auto bad = options_.access.empty() ? failure{} : read_access_file(access);
-        auto const of_tls = options_.tls ? options_.tls.load() : failure{};
+    failure read_files(std::optional<access_list>& access,
+                       port_files which = port_files::all) const {
+        bool const reads_access = !options_.access.empty() && which != port_files::tls;
+        bool const reads_tls = options_.tls && which != port_files::access;
+        auto bad = reads_access ? read_access_file(access) : failure{};
+        auto const of_tls = reads_tls ? options_.tls.load() : failure{};
         if (bad && of_tls) bad.text += "; " + of_tls.text;
         return bad ? bad : of_tls;
     }

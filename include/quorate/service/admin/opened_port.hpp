@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_ADMIN_OPENED_PORT_HPP
 #define QUORATE_SERVICE_ADMIN_OPENED_PORT_HPP
 
+#include <cstdint>
 #include <functional>
 #include <quorate/failure.hpp>
 #include <quorate/service/port/callback.hpp>
@@ -12,11 +13,14 @@
 
 namespace quorate::inline v1::service {
 
+/// What a port reads again. It logs a failure only for `all`; otherwise the caller does.
+enum class port_files : std::uint8_t { all, access, tls };
+
 /// Controls an open port. The functions may be called from any thread.
 struct opened_port {
     std::string address;  ///< where it listens, with the port that the system chose for port 0
-    std::function<void()> close;      ///< takes effect on the port's strand
-    std::function<failure()> reload;  ///< reads its files again; blocks
+    std::function<void()> close;                ///< takes effect on the port's strand
+    std::function<failure(port_files)> reload;  ///< reads its files again; blocks
     /// Closes after the answers that are owed, and then calls its argument on the port's strand.
     std::function<void(callback<>)> finish{};
     port_drainer drain{};

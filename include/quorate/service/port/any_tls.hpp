@@ -40,6 +40,7 @@ struct any_tls {
     std::function<std::unique_ptr<any_tls_session>()> begin_session{};
     std::function<certificate_status()> certificate{};  ///< whether it needs renewal
     bool verifies_clients = false;                      ///< every client must show a certificate
+    std::vector<std::string> files{};                   ///< that `load` reads
 
     explicit operator bool() const { return static_cast<bool>(load); }
 };

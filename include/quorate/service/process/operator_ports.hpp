@@ -22,7 +22,7 @@ namespace quorate::inline v1::service {
 class operator_ports {
 public:
     /// Opens the ports whose flags were given, logs their addresses, and adds the admin port's
-    /// files to those that SIGHUP reloads. `admin` comes from `admin_options_of`, and its
+    /// files to those that are reloaded. `admin` comes from `admin_options_of`, and its
     /// `more_metrics` appear on both ports. Blocks. Errors: those of `admin_server`.
     template <class Node>
     failure open(server_process& process, Node& n, admin_options admin) {
@@ -38,14 +38,14 @@ public:
             return bad;
         if (process.options().admin.empty()) return {};
         bool const has_tls{admin.tls};
-        bool const has_files = has_tls || !admin.access.empty();
+        process.files.add_port(admin_port_, admin.access, "--admin-tls", admin.tls);
         admin.metrics = &process.records.numbers;
         admin.log = port_log::writing_to(process.log());
         failure bad;
         admin_.emplace(n, std::move(admin), bad);
         if (bad) return bad;
-        process.drain_at_stop(port_access::of(*admin_).drain);
-        if (has_files) process.files.add({"--admin", [this] { return admin_->reload().text; }});
+        admin_port_ = port_access::of(*admin_);
+        process.drain_at_stop(admin_port_.drain);
         process.log().info((has_tls ? "admin at https://" : "admin at http://") +
                            admin_->local_address() + "/");
         return {};
@@ -54,6 +54,7 @@ public:
 private:
     monitor_port monitors_;
     std::optional<admin_server> admin_;
+    opened_port admin_port_;
 };
 
 }  // namespace quorate::inline v1::service

@@ -6,34 +6,60 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <boost/system/error_code.hpp>
-#include <chrono>
+#include <cassert>
 #include <csignal>
+#include <cstddef>
 #include <functional>
 #include <quorate/certificate_status.hpp>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/service/admin/opened_port.hpp>
 #include <quorate/service/port/any_tls.hpp>
 #include <quorate/service/process/log_line.hpp>
+#include <quorate/service/process/watched_files.hpp>
+#include <quorate/service/process/worker_pool.hpp>
 #include <string>
 #include <utility>
 #include <vector>
 
 namespace quorate::inline v1::service {
 
-/// Reads a server's files of users and certificates again on SIGHUP. Without files it leaves that
-/// signal alone, as it does on Windows. For the thread of its io_context, which must not run after
+/// Reads a server's files of users and certificates again when they change, and on SIGHUP. A thread
+/// of its own reads them, so a slow file system does not delay the node. Without files it has no
+/// thread and leaves that signal alone. For the thread of its io_context, which must not run after
 /// this is destroyed.
 class reloader {
 public:
     struct source {
-        std::string option;  ///< the flag that names the files
-        /// Reads them, and blocks. Returns what is wrong, or an empty string. After an error, the
-        /// previous contents must stay in use.
-        std::function<std::string()> load;
+        std::string option;   ///< the flag that names the files
+        watched_files files;  ///< while it is `running`, they are loaded on the reloader's thread
         std::function<certificate_status()> certificate{};  ///< if they have one
+        /// Optional. Called on the io_context's thread after each successful load, before the next.
+        std::function<void()> loaded{};
+        watched_files::result last{};
     };
 
-    reloader(boost::asio::io_context& network, server_log& log) : signal_{network}, log_{log} {}
+    /// Owns the thread. What the sources refer to must outlive it; its destructor waits for a load
+    /// in progress. The constructor throws what that of `worker_pool` does.
+    class running {
+    public:
+        explicit running(reloader& r) : owner_{r}, thread_{r.sources_.empty() ? 0U : 1U} {
+            if (!r.sources_.empty()) r.thread_ = &thread_;
+        }
+        running(running const&) = delete;
+        running& operator=(running const&) = delete;
+        ~running() { owner_.thread_ = nullptr; }
 
+    private:
+        reloader& owner_;
+        worker_pool thread_;
+    };
+
+    reloader(boost::asio::io_context& network, server_log& log)
+        : network_{network}, signal_{network}, log_{log} {}
+
+    /// Precondition: it is not `running`.
     void add(source s) {
+        assert(!thread_);
         sources_.push_back(std::move(s));
 #ifndef _WIN32
         if (sources_.size() > 1) return;
@@ -46,29 +72,40 @@ public:
     template <class Credentials>
     void add_certificate(std::string option, Credentials own) {
         if (!own) return;
-        add({std::move(option), [own]() mutable { return own.load().text; },
+        auto const f = own.files();
+        add({std::move(option),
+             {{f.certificate, f.key, f.authorities}, [own]() mutable { return own.load().text; }},
              [own] { return service::expiry_of(own); }});
     }
+    /// Adds the files of a port, which is opened after this call and before the next load.
+    void add_port(opened_port const& port, std::string const& access, std::string tls_option,
+                  any_tls const& tls) {
+        auto const loader = [&port](port_files which) {
+            return [&port, which] { return port.reload(which).text; };
+        };
+        if (!access.empty()) add({"--access", {{access}, loader(port_files::access)}});
+        if (tls) add({std::move(tls_option), {tls.files, loader(port_files::tls)}});
+    }
 
-    /// Reads every source, even if another one fails. Returns one line with all errors, or an empty
-    /// string.
-    std::string load() const {
+    /// Reads every source, even if another one fails, and blocks. Returns one line with all errors,
+    /// or an empty string. Precondition: it is not `running`.
+    std::string load() {
+        assert(!thread_);
         std::string all;
-        for (auto const& s : sources_)
-            if (auto const wrong = s.load(); !wrong.empty())
-                all += (all.empty() ? "" : "; ") + s.option + ": " + wrong;
+        for (auto& s : sources_) {
+            if (s.files.load() == result::failed)
+                all += codecs::concat({all.empty() ? "" : "; ", s.option, ": ", s.files.error()});
+            else if (s.loaded) s.loaded();
+        }
         return all;
     }
-    /// What SIGHUP does: loads, logs the result, and calls `reloaded`.
-    void reload() {
-        auto const wrong = load();
-        if (wrong.empty()) log_.info("users and certificates were read again");
-        else log_.warn(wrong + "; the previous contents stay in use");
-        for (auto const& s : sources_)
-            if (auto const status = s.certificate ? s.certificate() : certificate_status{};
-                status.is_expired)
-                log_.warn(status.warning);
-        if (reloaded) reloaded();
+    /// Starts to look for changes, unless the last look is in progress. Call it twice a second.
+    void poll() {
+        if (!thread_ || std::exchange(is_busy_, true)) return;
+        thread_->get_executor().execute([this, is_forced = std::exchange(has_signal_, false)] {
+            for (auto& s : sources_) s.last = is_forced ? s.files.load() : s.files.poll();
+            network_.get_executor().execute([this, is_forced] { finish_poll(is_forced); });
+        });
     }
     /// Ends the wait for the signal.
     void cancel() {
@@ -80,17 +117,44 @@ public:
     std::function<void()> reloaded;
 
 private:
+    using result = watched_files::result;
+
     void wait() {
         signal_.async_wait([this](boost::system::error_code ec, int) {
             if (ec) return;
-            reload();
+            has_signal_ = true;
+            poll();
             wait();
         });
     }
+    void finish_poll(bool is_forced) {
+        std::size_t loads = 0;
+        for (auto const& s : sources_) {
+            if (s.last == result::failed)
+                log_.warn(codecs::concat(
+                    {s.option, ": ", s.files.error(), "; the previous contents stay in use"}));
+            if (s.last != result::loaded) continue;
+            ++loads;
+            if (s.loaded) s.loaded();
+            if (!is_forced) log_.info(s.option + ": the new contents are in use");
+            if (auto const status = s.certificate ? s.certificate() : certificate_status{};
+                status.is_expired)
+                log_.warn(status.warning);
+        }
+        if (loads != 0 && reloaded) reloaded();
+        if (is_forced && loads == sources_.size())
+            log_.info("users and certificates were read again");
+        is_busy_ = false;
+        if (has_signal_) poll();
+    }
 
+    boost::asio::io_context& network_;
     boost::asio::signal_set signal_;
     server_log& log_;
     std::vector<source> sources_;
+    worker_pool* thread_ = nullptr;
+    bool is_busy_ = false;     ///< the other thread may use `sources_`
+    bool has_signal_ = false;  ///< the next poll loads all sources
 };
 
 /// Logs when a port's certificate needs renewal, once for each change. An expired certificate does

@@ -65,7 +65,7 @@ struct client_hooks {
     std::function<bool()> are_gone;  ///< polled after `finish`, for at most three seconds
 };
 
-/// The life of a server process: it starts the node, notifies systemd, reloads files on SIGHUP, and
+/// The life of a server process: it starts the node, notifies systemd, reloads changed files, and
 /// on SIGINT or SIGTERM drains the ports, stops the node and then the io_context. One thread must
 /// run that context, the node and all calls. Construct it before the node, and destroy it after the
 /// node, when the context no longer runs. The log must outlive it.
@@ -106,6 +106,7 @@ public:
         if (auto const bad =
                 node_.announce_client_address(given.empty() ? clients_.address : given))
             return fail(bad.text);
+        reloader::running const reloading{files};
         stop_->await_signal();
         tick_later();
         node_.start(options_, [this](error_code ec, start_report const& report) {
@@ -207,6 +208,7 @@ private:
         timer_.async_wait([this](error_code ec) {
             if (ec || is_stopping_) return;
             clients_.tick();
+            files.poll();
             records.log_repeats(options_.id, log_, names_.server);
             tick_later();
         });

@@ -102,12 +102,11 @@ private:
                 process_, network_.get_executor(),
                 {metrics, [this](bool for_clients) { return served_.why_unfit(for_clients); }}))
             return bad;
-        bool const has_files = options.tls || !options.access.empty();
+        process_.files.add_port(port_, options.access, "--client-tls", options.tls);
         std::string const scheme = options.tls ? "https://" : "http://";
         certificate_ = options.tls.certificate;
         if (auto bad = served_.open_port(std::move(options), port_)) return bad;
         process_.drain_at_stop(port_.drain);
-        if (has_files) process_.files.add({"--client", [this] { return port_.reload().text; }});
         process_.log().info("status page at " + scheme + port_.address + "/");
         watch_certificate();
         return {};

@@ -74,18 +74,22 @@ inline bool read_rest(std::istream& in, std::string& text) {
     return !in.bad();
 }
 
+/// Null after an error, which is in errno. Child processes do not inherit the file.
+inline std::FILE* open_for_reading(std::string const& path) {
+#ifdef _WIN32
+    return ::_wfopen(codecs::to_path(path).c_str(), L"rbN");
+#else
+    return std::fopen(path.c_str(), "rbe");
+#endif
+}
+
 /// Reads a text file of at most 1 MiB and makes it plain. Returns one line that says what is wrong,
 /// or an empty string. (A stream of libc++ would take a read error for the end of the file.)
 inline std::string read_text(std::string const& path, std::string& text) {
     constexpr std::size_t bytes_max = 1U << 20U;
     constexpr auto close = [](std::FILE* file) { std::fclose(file); };
     text.resize(bytes_max + 1);
-#ifdef _WIN32
-    auto* const opened = ::_wfopen(codecs::to_path(path).c_str(), L"rbN");
-#else
-    auto* const opened = std::fopen(path.c_str(), "rbe");
-#endif
-    std::unique_ptr<std::FILE, decltype(close)> const file{opened};
+    std::unique_ptr<std::FILE, decltype(close)> const file{open_for_reading(path)};
     auto const size = file ? std::fread(text.data(), 1, text.size(), file.get()) : 0;
     if (!file || std::ferror(file.get()) != 0)
         return "cannot read " + path + ": " + std::generic_category().message(errno);
