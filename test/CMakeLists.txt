@@ -20,7 +20,7 @@ if(WIN32)  # these use calls of POSIX
         unit/testing/machine_forms.cpp
         library/crash/allocations.cpp library/node/allocations.cpp library/raw/allocations.cpp)
     list(APPEND elsewhere unit/service/process/service_manager.cpp
-        unit/service/process/log_line.cpp)
+        unit/service/process/log_line.cpp unit/service/process/flags_page.cpp)
     list(APPEND elsewhere unit/service/page/style.cpp)  # it would need the DLL of OpenSSL
 endif()
 if(NOT TARGET quorate_crypt)
@@ -129,6 +129,8 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     quorate_check(no_host_code 60 "${here}/compile/no_host_code.py" <shard_server> <stock>
         <quorate_witness>)
     quorate_check(serve_importing 300 "${here}/servers/serve/importing.py" <serve_sample>)
+    quorate_check(serve_configuration 300 "${here}/servers/serve/configuration.py" <serve_sample>
+        <quoratectl> <stock> <shard_server>)
     quorate_check(faults 300 "${here}/servers/faults/run" <stock> <quoratectl>)
     quorate_check(outbox 300 LONG "${here}/servers/serve/outbox.py" <outbox>)
     quorate_check(autopilot_operation 300 "${here}/servers/autopilot/operate.py" <stock>
@@ -310,7 +312,7 @@ endif()
 quorate_program(serve_weighted servers/serve/sample.cpp EXCLUDE_FROM_ALL LINK quorate::service)
 target_compile_definitions(serve_weighted PRIVATE OWN_POLICIES)
 
-foreach(name codec core frame handshake host_log raw recovery resp stream)
+foreach(name codec config core frame handshake host_log raw recovery resp stream)
     quorate_fuzz(${name})
 endforeach()
 quorate_fuzz(http LINK ${json})

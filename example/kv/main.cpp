@@ -4,9 +4,12 @@
 // A replicated key-value server: `kv --help` says how to start it, redis-cli how to use it.
 #include <boost/asio/io_context.hpp>
 #include <optional>
+#include <quorate/service/process/check_config.hpp>
 #include <quorate/service/process/peer_place.hpp>
 #include <quorate/service/process/process_main.hpp>
 #include <quorate/service/process/worker_pool.hpp>
+#include <string>
+#include <vector>
 #include "options.hpp"
 #include "server/server.hpp"
 #include "service_layer.hpp"
@@ -43,15 +46,26 @@ int run(kv::server_options const& options, kv::server_log& log) {
     return code;
 }
 
+std::string check_config(kv::server_options const& o) {
+    auto error = kv::check_admin_setup<quorate::transports::tls_credentials>(o);
+    std::vector<kv::user> users;
+    if (error.empty() && !o.users.empty()) error = kv::read_users(o.users, users);
+    return error.empty() && o.autopilot ? kv::check_peer_port(o, true) : error;
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
     kv::server_options options;
+    kv::server_settings settings{kv::flags_of(options)};
     return kv::process_main<kv::policies>(
         argc, argv, options,
         {.names = kv::kv_names,
-         .help = kv::usage(),
-         .parse = [&](auto const& arguments) { return kv::parse_options(arguments, options); },
+         .help = kv::usage(settings),
          .versions = quorate::backups::state_versions::of<kv::store>(),
-         .run = [&](kv::server_log& log) { return run(options, log); }});
+         .run = [&](kv::server_log& log) { return run(options, log); },
+         .settings = &settings,
+         .complete = [&] { return kv::complete_server_options(options); },
+         .check = [&] { return check_config(options); },
+         .version = kv::version_line("kv")});
 }

@@ -3,13 +3,14 @@
 #ifndef QUORATE_EXAMPLE_KV_OPTIONS_HPP
 #define QUORATE_EXAMPLE_KV_OPTIONS_HPP
 
+#include <chrono>
 #include <cstdint>
 #include <quorate/service/process/complete_options.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/process/server_help.hpp>
 #include <quorate/service/process/standard_flags.hpp>
 #include <string>
-#include <vector>
 #include "service_layer.hpp"
 
 namespace kv {
@@ -22,33 +23,37 @@ struct server_options : process_options {
 };
 
 inline flag_table flags_of(server_options& o) {
-    flag_table t;
+    auto t = flag_headings::table();
     add_start_flags(t, o, kv_names);
     add_autopilot_flags(t, o);
     add_address_flags(t, o, kv_names);
-    t.add({"--timeout", "SECONDS",
-           "closes the connection of a Redis client that is idle for this long; default 0: never",
-           number_into(o.client_timeout)});
-    t.add({"--users", "FILE",
-           "requires clients to log in (AUTH) as one of the users in FILE. kv_ctl user prints a "
-           "line for the file, and SIGHUP reloads it. Without it, anybody who can reach the port "
-           "has every right",
-           text_into(o.users)});
+    t.add("--timeout", "TIME",
+          "closes the connection of a Redis client that is idle for this long. A number without a "
+          "unit counts seconds; default 0: never",
+          duration_into<std::chrono::seconds>(o.client_timeout, 0, process_number_max));
+    t.group(flag_headings::security);
+    t.add("--users", "FILE",
+          "requires clients to log in (AUTH) as one of the users in FILE. kv_ctl user prints a "
+          "line for the file, which is read again when it changes. Without it, anybody who can "
+          "reach the port "
+          "has every right",
+          text_into(o.users));
     add_tls_flags(t, o);
     add_admin_port_flags(t, o);
-    add_access_flags(t, o, "--admin");
-    t.add({"--trust-network", "",
-           "lets other hosts reach --admin without TLS or without --access, and with --autopilot "
-           "also --peer without TLS",
-           assign_to(o.trust_network, true)});
+    add_access_flags(t, o, "--admin", ", and with --autopilot also --peer without TLS");
     add_tuning_flags(t, o);
     return t;
 }
 
-inline std::string usage() {
-    server_options defaults;
+inline std::string usage(server_settings const& settings) {
+    auto const* const lines =
+        "    autopilot = true\n"
+        "    admin = 0.0.0.0:7579                    # for quoratectl\n"
+        "    admin-tls = node.crt,node.key\n"
+        "    users = users.txt                       # kv_ctl user prints its lines\n";
     return "kv: a replicated key-value server that speaks the Redis protocol\n\n" +
-           usage_text(flags_of(defaults), kv_names) +
+           example_help(settings, kv_names, lines, true) + node_replacement_help +
+           usage_text(settings.flags()) + sources_help + credentials_help +
            "Connect with redis-cli -p 7379 (with --tls if the server has --client-tls), and try\n"
            "INFO, SET, GET, INCR, MGET or CLUSTER.MEMBERS. Operators: see kv_ctl --help.\n"
            "The error -TRYAGAIN means that the command was not executed, for example because no\n"
@@ -56,11 +61,9 @@ inline std::string usage() {
            "see whether the write took effect.\n";
 }
 
-/// Returns one line that says what is wrong with the arguments, or an empty string.
-inline std::string parse_options(std::vector<std::string> const& arguments, server_options& o) {
-    auto error = flags_of(o).parse(arguments, o.help);
-    if (!error.empty() || o.help) return error;
-    error = complete_options(o);
+/// Returns one line that says what is wrong with the options, or an empty string.
+inline std::string complete_server_options(server_options& o) {
+    auto const error = complete_options(o);
     return error.empty() ? refuse_admin_flags(o, o.users.empty() ? "" : "--users") : error;
 }
 

@@ -9,6 +9,7 @@
 #include <quorate/node/policies.hpp>
 #include <quorate/observers/exposition.hpp>
 #include <quorate/quorums/leased.hpp>
+#include <quorate/service/process/check_config.hpp>
 #include <quorate/service/process/host_facts.hpp>
 #include <quorate/service/process/operator_ports.hpp>
 #include <quorate/service/process/process_main.hpp>
@@ -65,6 +66,11 @@ quorate::admin_options admin_options_of(options const& o) {
     return admin;
 }
 
+std::string check_config(options const& o) {
+    auto const error = service::check_admin_setup<quorate::transports::tls_credentials>(o);
+    return error.empty() ? service::check_peer_port(o, true) : error;
+}
+
 int run(options const& o, service::server_log& log) {
     if (o.has_distinct_terms) chosen_terms::name = quorate::distinct_terms::name;
     // A look-up may take long. Until the process object exists, a signal ends the process.
@@ -101,11 +107,15 @@ int run(options const& o, service::server_log& log) {
 int main(int argc, char** argv) {
     namespace program = witness_program;
     program::options options;
+    quorate::service::server_settings settings{program::flags_of(options)};
     return quorate::service::run_program(
         argc, argv, options,
         {.names = program::names,
-         .help = program::usage(),
-         .parse = [&](auto const& arguments) { return program::parse_options(arguments, options); },
+         .help = program::usage(settings.flags()),
          .versions = {},
-         .run = [&](quorate::service::server_log& log) { return program::run(options, log); }});
+         .run = [&](quorate::service::server_log& log) { return program::run(options, log); },
+         .settings = &settings,
+         .complete = [&] { return program::complete(options); },
+         .check = [&] { return program::check_config(options); },
+         .version = quorate::service::version_line(program::names.program)});
 }

@@ -544,6 +544,17 @@ void record_json(corpus& to) {
     }
 }
 
+void record_config(corpus& to) {
+    auto const add = [&](char const* name, std::string const& text) {
+        to.add("config", name, std::as_bytes(std::span{text}));
+    };
+    add("cluster",
+        "id = 1\ndir = data\nautopilot = true\nfound = 1=a:1,2=[::1]:2/witness\n"
+        "dead-after = 1h30m\nmax-body = 1.5MiB\npeer-tls = a,b,c\n");
+    add("other_forms", "# comment\nID: 2\n--dir='a b' ; c\njoin\nhost = a\nhost = b\n");
+    add("action", "restore = file\n");
+}
+
 /// The log of a host after so many syncs, for host_log.cpp.
 void record_host_log(corpus& to, int syncs) {
     log_stores::memory store;
@@ -582,6 +593,7 @@ int main(int argc, char** argv) {
     record_operators(to);
     record_streams(to);
     record_json(to);
+    record_config(to);
     for (auto const& [name, input] : fuzz::recorded_introductions())
         to.add("handshake", name, input);
     for (int const syncs : {3, 12, 60, 200}) record_host_log(to, syncs);

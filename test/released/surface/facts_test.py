@@ -43,9 +43,10 @@ class Comparison(unittest.TestCase):
     def test_flags(self) -> None:
         self.compare(lambda text: facts.of_help("tool", text), HELP,
                      [("--wait", "--time"), (" SECONDS", ""), ("60", "61"), ("text,", "xml,"),
-                      ("add ID", "put ID"), (" [spare]", "")],
+                      ("add ID", "put ID"), (" [spare]", ""), ("60", "60m")],
                      [("default 60", "(default: 60)"), ("SECONDS", "N"), ("removes", "drops"),
-                      ("[spare]", "[spare] [witness]"), ("json\n", "json\n  --new  is new\n")])
+                      ("[spare]", "[spare] [witness]"), ("json\n", "json\n  --new  is new\n"),
+                      ("60", "60ms")])
 
     def test_metrics(self) -> None:
         self.compare(facts.of_metrics, METRICS,

@@ -54,7 +54,7 @@ def wrong_flags(trial: Trial) -> None:
             ("--max-group-log 1023K", "--max-entry, which is 1M"),
             ("--rehearse --lost 2", "--lost"),
             *((f"--max-entry={size}", "from 1K to 63M")
-              for size in ("", "M", "1023", "64M", "1m", "-1", "1.5M", "17592186044417M"))):
+              for size in ("", "M", "1023", "64M", "1s", "-1", "1,5M", "17592186044417M"))):
         exits(host, flags, 2, text)
     # (rule: open-ports-need-consent) Each is refused before anything listens.
     exits(host, "--client 0.0.0.0:0", 1, "--client-tls and --access")

@@ -44,89 +44,101 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
     };
 }
 
-/// Removes the flags of `serve` that a host lacks, and describes those that it takes differently.
-inline void adapt_serve_flags(flag_table& t) {
-    for (auto const* const name :
-         {"--bootstrap", "--join", "--nobody-else", "--recover-lost-quorum", "--yes-lose-data",
-          "--max-members", "--snapshot-log", "--import-from", "--replace-data"})
-        t.remove(name);
-    t.at("--found").help =
-        "the first hosts and their peer addresses: 1=10.0.0.1:7479,2=... They create a catalog, "
-        "whose autopilot places and repairs all groups (doc/groups.md). Give the same list to all "
-        "hosts at every start, also to those that are not in it. Append /witness to the address of "
-        "a witness";
-    t.at("--autopilot").help =
-        "may be omitted: the autopilot runs whenever the hosts have a catalog, from --found or "
-        "from quoratectl catalog adopt";
-    t.at("--zone").help =
-        "where this host runs, such as a data center or a rack. The autopilot spreads each group "
-        "over the zones";
-    t.at("--stable-after").help =
-        "how long a host must respond before replicas move to it. It must be longer than "
-        "--election-timeout; default: 10000, or three election timeouts if that is longer";
-    t.at("--dead-after").help =
-        "how long a host must fail before its replicas are made elsewhere. Choose more than a "
-        "restart takes; default: 300000, or --stable-after if that is longer";
-    t.at("--remove-after").help =
-        "how long a host without replicas must be silent before it counts as gone; at least "
-        "--dead-after. Default 0: never";
-    t.at("--peer").help =
-        "the address to listen on for other hosts; default: this host's address in --found, or "
-        "127.0.0.1:7479";
-    t.at("--election-wait").help =
-        "how long a request waits for its group's leader before it is rejected; default: 5000, or "
-        "twice --election-timeout if that is longer";
-    t.at("--restore").value = t.at("--salvage").value = "BACKUP";
-    t.at("--restore").help =
-        "restores a directory from quoratectl backup into --dir, which must be new or empty. With "
-        "--found, each listed server restores its own share of the groups, and exits. Otherwise "
-        "this host restores all of them, and then serves them";
-    t.at("--salvage").help =
-        "writes the one group of --groups to a new backup, without the commands that stop it, and "
-        "exits (doc/repair.md)";
+[[gnu::cold]] inline void add_host_placement_flags(flag_table& t, host_flags& f) {
+    add_placement_flags(
+        t, f.process,
+        {.autopilot = "may be omitted: the autopilot runs whenever the hosts have a catalog, from "
+                      "--found or "
+                      "from quoratectl catalog adopt",
+         .zone = "where this host runs, such as a data center or a rack. The autopilot spreads "
+                 "each group "
+                 "over the zones",
+         .stable_after =
+             "how long a host must respond before replicas move to it. It must be longer than "
+             "--election-timeout; default: 10s, or three election timeouts if that is longer",
+         .dead_after =
+             "how long a host must fail before its replicas are made elsewhere. Choose more than a "
+             "restart takes; default: 5m, or --stable-after if that is longer",
+         .remove_after =
+             "how long a host without replicas must be silent before it counts as gone; at least "
+             "--dead-after. Default 0: never"});
+    t.add("--name", "NAME",
+          "the name of the cluster of hosts, which must be the same on all, and which --dir keeps "
+          "for life; default: " +
+              f.name,
+          text_into(f.name));
+    add_catalog_limit_flags(t, f.catalog);
 }
 
-inline void add_offline_host_flags(flag_table& t, host_flags& f) {
-    t.add({"--groups", "LIST",
-           "the groups to --restore, --salvage or --rehearse, such as 7,41-45. Do not restore a "
-           "group that still runs",
-           groups_into(f.groups)});
-    t.add({"--lost", "N",
-           "a host that is gone forever; may be repeated. Lists the groups that have no quorum "
-           "without these hosts, and exits",
-           [&f](std::string const& name, std::string const& value) {
-               return bounded_into(f.lost.emplace_back().value, 0)(name, value);
-           }});
-    t.add({"--except", "LIST",
-           "with --lost, leaves out groups that were destroyed, or that another host serves or "
-           "recovers; may be repeated",
-           groups_into(f.except)});
-    t.add({"--recover", "",
-           "with --lost, also makes this host the only member of those groups. Committed writes "
-           "may be lost; read doc/groups.md first",
-           assign_to(f.recovers, true)});
+[[gnu::cold]] inline void add_offline_host_flags(flag_table& t, host_flags& f) {
+    add_restore_flags(
+        t, f.process, "BACKUP",
+        "restores a directory from quoratectl backup into --dir, which must be new or empty. With "
+        "--found, each listed server restores its own share of the groups, and exits. Otherwise "
+        "this host restores all of them, and then serves them");
+    add_replay_flags(
+        t, f.process, "BACKUP",
+        "writes the one group of --groups to a new backup, without the commands that stop it, and "
+        "exits (doc/repair.md)");
+    t.add("--groups", "LIST",
+          "the groups to --restore, --salvage or --rehearse, such as 7,41-45. Do not restore a "
+          "group that still runs",
+          groups_into(f.groups), flag_kind::action);
+    t.add(
+        "--lost", "N",
+        "a host that is gone forever; may be repeated. Lists the groups that have no quorum "
+        "without these hosts, and exits",
+        [&f](std::string const& name, std::string const& value) {
+            return bounded_into(f.lost.emplace_back().value, 0)(name, value);
+        },
+        flag_kind::action);
+    t.add("--except", "LIST",
+          "with --lost, leaves out groups that were destroyed, or that another host serves or "
+          "recovers; may be repeated",
+          groups_into(f.except), flag_kind::action);
+    t.add("--recover", "",
+          "with --lost, also makes this host the only member of those groups. Committed writes "
+          "may be lost; read doc/groups.md first",
+          assign_to(f.recovers, true), flag_kind::action);
 }
 
 /// The table refers to `f`, which must outlive it.
-inline flag_table serve_groups_flags(host_flags& f, program_names const& names, bool has_tls) {
-    auto t = serve_flags(f.process, names, has_tls, {});
-    adapt_serve_flags(t);
-    t.add({"--listen", "ADDR", "another name for --client", text_into(f.process.client)});
-    t.add({"--name", "NAME",
-           "the name of the cluster of hosts, which must be the same on all, and which --dir keeps "
-           "for life; default: " +
-               f.name,
-           text_into(f.name)});
-    t.add({"--create", "LIST",
-           "with --found, the groups that a new catalog creates once, such as 1-64",
-           [&f](std::string const& name, std::string const& value) {
-               auto const set = group_set::parse(value);
-               f.catalog.first_groups = set.value_or(group_set{});
-               return set ? "" : name + ": give groups of 1 or more, in a list such as 1-64";
-           }});
-    add_catalog_limit_flags(t, f.catalog);
+[[gnu::cold]] inline flag_table serve_groups_flags(host_flags& f, program_names const& names,
+                                                   bool has_tls) {
+    auto& o = f.process;
+    auto t = flag_headings::table();
+    add_identity_flags(t, o);
+    t.add(
+        "--found", "LIST",
+        "the first hosts and their peer addresses: 1=10.0.0.1:7479,2=... They create a catalog, "
+        "whose autopilot places and repairs all groups (doc/groups.md). Give the same list to all "
+        "hosts at every start, also to those that are not in it. Append /witness to the address of "
+        "a witness",
+        first_members_into(o));
+    t.add("--create", "LIST",
+          "with --found, the groups that a new catalog creates once, such as 1-64",
+          [&f](std::string const& name, std::string const& value) {
+              auto const set = group_set::parse(value);
+              f.catalog.first_groups = set.value_or(group_set{});
+              return set ? "" : name + ": give groups of 1 or more, in a list such as 1-64";
+          });
+    add_peer_flags(t, o,
+                   "the address to listen on for other hosts; default: this host's address "
+                   "in --found, or "
+                   "127.0.0.1:7479");
+    t.add("--listen", "ADDR", "another name for --client", text_into(o.client)).choice = "--client";
+    add_client_flags(t, o, names);
+    add_witness_flag(t, o);
+    add_host_placement_flags(t, f);
+    add_service_flags(t, o, has_tls);
+    add_voter_flags(t, o);
+    add_leader_flags(t, o,
+                     "how long a request waits for its group's leader before it is "
+                     "rejected; default: 5s, or "
+                     "twice --election-timeout if that is longer");
     add_offline_host_flags(t, f);
-    add_limit_flag(t, "--machine-threads", "N",
+    t.group(flag_headings::groups);
+    add_count_flag(t, "--machine-threads",
                    "threads that run the state machines. With 0 they run on the host's only "
                    "thread, and must not block",
                    f.machine_threads, 0, 1024);
@@ -139,7 +151,7 @@ inline bool is_listed(process_options const& o) {
 }
 
 /// Returns one line that says what is wrong, or an empty string.
-inline std::string refuse_offline_host_flags(host_flags const& f) {
+[[gnu::cold]] inline std::string refuse_offline_host_flags(host_flags const& f) {
     auto const& o = f.process;
     bool const restores = o.mode == start_mode::restore;
     bool const salvages = !o.salvage.empty();
@@ -150,17 +162,19 @@ inline std::string refuse_offline_host_flags(host_flags const& f) {
     if (salvages && (restores || !f.lost.empty() || f.groups.size() != 1))
         return "--salvage needs --groups with one group, and neither --restore nor --lost";
     if (o.rehearse && (restores || salvages || !f.lost.empty()))
-        return "--rehearse reads the data that --dir has: give it without --restore, --salvage and "
+        return "--rehearse reads the data that --dir has: give it without --restore, "
+               "--salvage and "
                "--lost";
     if (restores && o.id && !o.members.empty() && !is_listed(o) && f.groups.empty())
-        return "--restore: --found does not list this host, so it has no share of the backup: "
+        return "--restore: --found does not list this host, so it has no share of the "
+               "backup: "
                "start it without --restore, or name lost groups with --groups";
     return "";
 }
 
 /// Checks the flags against each other, and fills in the defaults that depend on others. Returns
 /// one line that says what is wrong, or an empty string.
-inline std::string complete_host_flags(host_flags& f) {
+[[gnu::cold]] inline std::string complete_host_flags(host_flags& f) {
     auto& o = f.process;
     // A start script may pass --restore with a variable that is usually empty.
     if (o.mode == start_mode::restore && o.backup.empty() && o.members.empty())
@@ -168,7 +182,8 @@ inline std::string complete_host_flags(host_flags& f) {
     if (o.mode == start_mode::restore && o.backup.empty()) return "--restore needs a value";
     if (auto error = refuse_offline_host_flags(f); !error.empty()) return error;
     if (std::ranges::any_of(o.members, &first_member::spare))
-        return "--found: hosts have no spares, because each gets a share of the replicas: remove "
+        return "--found: hosts have no spares, because each gets a share of the replicas: "
+               "remove "
                "/spare";
     if (f.catalog.first_groups.count() != 0 && o.members.empty())
         return "--create needs --found; without it, use quoratectl create";
@@ -187,29 +202,29 @@ inline std::string complete_host_flags(host_flags& f) {
     return validate(f.catalog).text;
 }
 
-inline std::string serve_groups_help(flag_table const& flags, program_names const& names,
-                                     std::string const& summary,
-                                     std::vector<std::string> const& defaults) {
-    auto const start = "  " + names.program + " --id N --dir PATH ";
-    std::string own_defaults;
-    for (auto const& argument : defaults) own_defaults += "  " + argument + "\n";
-    return names.program + ": " + (summary.empty() ? "a host of a sharded service" : summary) +
-           "\n\n" + start +
-           "--found LIST [--create GROUPS] [--zone NAME] [--client ADDR]\n"
-           "      the same command for all hosts, at every start\n" +
-           start +
-           "[--peer ADDR] [--client ADDR]\n"
-           "      a host without a catalog\n\n"
-           "Where a flag speaks of a node, it means a host. A SIZE is in bytes, or ends in K, M, G "
-           "or T.\n\n" +
-           flags.help() +
-           (defaults.empty() ? "" : "\nThis program changes these defaults:\n" + own_defaults) +
-           "\nExit codes:\n"
-           "  0  stopped by SIGINT or SIGTERM, or a command on --dir succeeded\n"
-           "  1  the start, the host or that command failed\n"
-           "  2  invalid options\n\n"
-           "Try: quoratectl --at localhost:7379 hosts\n"
-           "The status page is at http://localhost:7379/\n";
+[[gnu::cold]] inline std::string serve_groups_help(server_settings const& settings,
+                                                   program_names const& names,
+                                                   std::string const& summary,
+                                                   std::vector<std::string> const& defaults,
+                                                   bool has_tls) {
+    std::string own_defaults = defaults.empty() ? "" : "\nThis program changes these defaults:\n";
+    for (auto const& argument : defaults) own_defaults += codecs::concat({"  ", argument, "\n"});
+    auto const* const replacement =
+        "To replace a host, start a new one with --id 4 --peer 10.0.0.4:7479 and its own "
+        "--client.\n"
+        "It takes over after --dead-after. Without --found, a host has no catalog.\n"
+        "Where a flag speaks of a node, it means a host.\n\n";
+    auto const* const exit_codes =
+        "\nExit codes:\n"
+        "  0  stopped by SIGINT or SIGTERM, or a command on --dir succeeded\n"
+        "  1  the start, the host or that command failed\n"
+        "  2  invalid options\n\n";
+    return codecs::concat(
+        {names.program, ": ", summary.empty() ? "a host of a sharded service" : summary, "\n\n",
+         example_help(settings, names, "    create = 1-64\n", has_tls), replacement,
+         settings.flags().help(), own_defaults, exit_codes, sources_help,
+         has_tls ? credentials_help : "", "Try: quoratectl --at localhost:7379 hosts\n",
+         "The status page is at http://localhost:7379/\n"});
 }
 
 }  // namespace quorate::inline v1::service

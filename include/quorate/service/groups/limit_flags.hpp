@@ -3,58 +3,35 @@
 #ifndef QUORATE_SERVICE_GROUPS_LIMIT_FLAGS_HPP
 #define QUORATE_SERVICE_GROUPS_LIMIT_FLAGS_HPP
 
+#include <algorithm>
 #include <cstdint>
 #include <quorate/cataloging/options.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/port_flags.hpp>
-#include <quorate/service/text/words.hpp>
+#include <quorate/service/process/related_limits.hpp>
 #include <string>
-#include <string_view>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// The flags for the limits of a host and its catalog. Pure. The table refers to the options, which
 /// must outlive it.
 namespace quorate::inline v1::service {
 
-inline constexpr std::string_view size_suffixes = "KMGT";
+inline constexpr std::uint64_t host_entry_bytes_max = 63U << 20U;
 
-/// A number of bytes with the largest suffix that loses nothing, such as "64K".
-inline std::string size_argument(std::uint64_t bytes) {
-    std::string suffix;
-    for (char const next : size_suffixes) {
-        if (bytes == 0 || bytes % 1024 != 0) break;
-        bytes /= 1024;
-        suffix = {next};
-    }
-    return std::to_string(bytes) + suffix;
-}
-
-/// Adds a flag for a number of bytes, which may have a suffix. Its help gets the default.
-inline void add_size_flag(flag_table& t, char const* flag_name, std::string const& help,
-                          std::uint64_t& out, std::uint64_t least,
-                          std::uint64_t most = std::uint64_t{1} << 50U) {
-    auto const read = [&out, least, most](std::string const& name, std::string const& value) {
-        auto const power = value.empty() ? 0 : size_suffixes.find(value.back()) + 1;
-        auto const number = parse_digits(value.substr(0, value.size() - (power == 0 ? 0 : 1)));
-        auto const shift = 10 * power;
-        if (!number || (most >> shift) < *number || (*number << shift) < least)
-            return name + ": " + in_quotes(value) + " is not a size from " + size_argument(least) +
-                   " to " + size_argument(most) + ": give bytes, or append K, M, G or T";
-        out = *number << shift;
-        return std::string{};
-    };
-    t.add({flag_name, "SIZE", help + "; default " + size_argument(out), read});
-}
-
-inline void add_group_limit_flags(flag_table& t, group_options& o) {
-    add_size_flag(t, "--max-entry", "the maximum size of an encoded command in a group's log",
-                  o.entry_bytes_max, 1024, 63U << 20U);
-    add_limit_flag(t, "--max-group-writes", "N",
-                   "the maximum number of pending writes of one group", o.proposals_max, 1);
+[[gnu::cold]] inline void add_group_limit_flags(flag_table& t, group_options& o) {
+    add_size_flag(t, "--max-entry",
+                  "the maximum size of an encoded command in a group's log, which must not exceed "
+                  "--max-group-log or --max-group-write-bytes",
+                  o.entry_bytes_max, 1024, host_entry_bytes_max);
+    add_count_flag(t, "--max-group-writes", "the maximum number of pending writes of one group",
+                   o.proposals_max, 1);
     add_size_flag(t, "--max-group-write-bytes",
                   "the maximum size of the pending writes of one group", o.proposal_bytes_max,
                   1024);
-    add_limit_flag(t, "--max-group-reads", "N", "the maximum number of pending reads of one group",
+    add_count_flag(t, "--max-group-reads", "the maximum number of pending reads of one group",
                    o.reads_max, 1);
     add_size_flag(t, "--group-snapshot-log",
                   "takes a snapshot of a group whenever its log has grown by SIZE, or by the size "
@@ -66,8 +43,9 @@ inline void add_group_limit_flags(flag_table& t, group_options& o) {
 
 template <class Policies>
 void add_host_limit_flags(flag_table& t, host_options<Policies>& o) {
-    add_limit_flag(t, "--max-groups", "N", "the maximum number of replicas on this host",
-                   o.groups_max, 1);
+    t.group(flag_headings::groups);
+    add_count_flag(t, "--max-groups", "the maximum number of replicas on this host", o.groups_max,
+                   1);
     add_size_flag(
         t, "--max-live-bytes",
         "the memory for the logs and small states of all groups, without their state machines",
@@ -80,19 +58,19 @@ void add_host_limit_flags(flag_table& t, host_options<Policies>& o) {
     add_size_flag(t, "--log-slack",
                   "how far the shared log on disk may exceed three times its live bytes",
                   o.log_slack_bytes, 0);
-    add_limit_flag(t, "--max-awake-groups", "N",
+    add_count_flag(t, "--max-awake-groups",
                    "while N groups are awake, requests that would wake another one are rejected",
                    o.awake_groups_max, 1);
-    add_limit_flag(t, "--max-pending-writes", "N",
+    add_count_flag(t, "--max-pending-writes",
                    "while N writes are in flight, each group accepts only one batch at a time",
                    o.pending_writes_max, 1);
-    add_limit_flag(t, "--wakes-per-second", "N",
+    add_count_flag(t, "--wakes-per-second",
                    "how many groups the host starts, or tells of a changed link, per second",
                    o.wakes_per_second, 100);
-    add_limit_flag(t, "--max-snapshot-transfers", "N",
-                   "how many snapshots this host sends at a time", o.snapshot_transfers_max, 1);
-    add_limit_flag(
-        t, "--max-snapshot-jobs", "N",
+    add_count_flag(t, "--max-snapshot-transfers", "how many snapshots this host sends at a time",
+                   o.snapshot_transfers_max, 1);
+    add_count_flag(
+        t, "--max-snapshot-jobs",
         "how many large states this host saves or loads at a time; each takes two threads",
         o.snapshot_jobs_max, 1, 64);
     add_size_flag(t, "--check-rate",
@@ -102,26 +80,40 @@ void add_host_limit_flags(flag_table& t, host_options<Policies>& o) {
     add_group_limit_flags(t, o.node);
 }
 
+/// Raises the limits that others need, and warns of those that have no effect.
+template <class Policies>
+void fit_host_limits(server_settings& s, host_options<Policies>& o, server_limits& of_port,
+                     bool is_durable) {
+    fit_request_limits(
+        s, of_port, o.node.entry_bytes_max,
+        std::min({host_entry_bytes_max, o.group_log_bytes_max, o.node.proposal_bytes_max}));
+    if (o.group_log_bytes_max / 4 < o.node.snapshot_log_bytes)
+        s.warn_if_given("--group-snapshot-log", "has no effect above a quarter of --max-group-log");
+    if (!is_durable)
+        s.warn_if_given("--check-rate", "has no effect: this program has no databases");
+}
+
 /// Checks those limits against each other. Returns one line that says what is wrong, or an empty
 /// string.
 template <class Policies>
 std::string refuse_limits(host_options<Policies> const& o) {
     auto const entry = o.node.entry_bytes_max;
-    auto const rule = " must be at least --max-entry, which is " + size_argument(entry);
+    auto const rule =
+        " must be at least --max-entry, which is " + amount_text(entry, dimension::bytes);
     if (o.group_log_bytes_max < entry) return "--max-group-log" + rule;
     return o.node.proposal_bytes_max < entry ? "--max-group-write-bytes" + rule : "";
 }
 
-inline void add_catalog_limit_flags(flag_table& t, catalog_options& o) {
-    add_limit_flag(t, "--replicas", "N", "the replicas of a group that has no number of its own",
+[[gnu::cold]] inline void add_catalog_limit_flags(flag_table& t, catalog_options& o) {
+    add_count_flag(t, "--replicas", "the replicas of a group that has no number of its own",
                    o.replicas, 1, cataloging::replicas_max);
-    t.add({"--catalog-replicas", "N",
-           "the replicas of the catalog itself: 3, which is the default, or 5",
-           [&o](std::string const& name, std::string const& value) {
-               o.catalog_replicas = value == "5" ? 5 : 3;
-               return value == "3" || value == "5" ? "" : name + ": give 3 or 5";
-           }});
-    add_limit_flag(t, "--max-moves", "N",
+    t.add("--catalog-replicas", "N",
+          "the replicas of the catalog itself: 3, which is the default, or 5",
+          [&o](std::string const& name, std::string const& value) {
+              o.catalog_replicas = value == "5" ? 5 : 3;
+              return value == "3" || value == "5" ? "" : name + ": give 3 or 5";
+          });
+    add_count_flag(t, "--max-moves",
                    "how many replicas the autopilot moves at a time, on all hosts together",
                    o.moves_max, 1, 1024);
     add_size_flag(t, "--move-rate", "the average bytes per second that those moves copy",
@@ -129,5 +121,7 @@ inline void add_catalog_limit_flags(flag_table& t, catalog_options& o) {
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

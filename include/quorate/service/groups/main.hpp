@@ -8,8 +8,10 @@
 #include <quorate/service/groups/program.hpp>
 #include <quorate/service/groups/rehearse.hpp>
 #include <quorate/service/groups/served_host.hpp>
+#include <quorate/service/process/check_config.hpp>
 #include <quorate/service/process/process_main.hpp>
 #include <string>
+#include <utility>
 #include <vector>
 
 namespace quorate::inline v1::service {
@@ -51,19 +53,31 @@ int serve_groups_main(int argc, char** argv, host_program<Policies> const& progr
     host_options<Policies> limits;
     auto table = serve_groups_flags(flags, names, serves_tls<Policies>);
     service::add_host_limit_flags(table, limits);
-    for (auto const& f : program.flags) table.add(f);
-    auto const parse = [&](std::vector<std::string> const& arguments) {
-        auto error = table.parse(program.defaults, flags.process.help);
-        if (error.empty()) error = table.parse(arguments, flags.process.help);
-        if (error.empty() && !flags.process.help) error = complete_host_flags(flags);
+    add_own_flags(table, program.flags);
+    server_settings settings{std::move(table)};
+    auto const complete = [&] {
+        service::fit_host_limits(settings, limits, flags.process.limits, program.is_durable);
+        auto const error = complete_host_flags(flags);
         return error.empty() ? service::refuse_limits(limits) : error;
+    };
+    auto const check = [&] {
+        return check_service<host_options<Policies>, serves_tls<Policies>>(
+            flags.process, settings, program.configure || program.tolerates_open_peer_port);
     };
     auto const run = [&](server_log& log) {
         return service::run_host_program(program, names, flags, limits, log);
     };
     return run_program(argc, argv, flags.process,
-                       {names, serve_groups_help(table, names, program.summary, program.defaults),
-                        parse, program.versions, run});
+                       {.names = names,
+                        .help = serve_groups_help(settings, names, program.summary,
+                                                  program.defaults, serves_tls<Policies>),
+                        .versions = program.versions,
+                        .run = run,
+                        .settings = &settings,
+                        .complete = complete,
+                        .check = check,
+                        .version = service_version_line(names.program, program.version),
+                        .defaults = program.defaults});
 }
 
 }  // namespace quorate::inline v1::service

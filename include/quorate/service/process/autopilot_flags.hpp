@@ -9,6 +9,7 @@
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/placement.hpp>
 #include <quorate/piloting/options.hpp>
+#include <quorate/service/process/flag_headings.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/text/words.hpp>
@@ -22,19 +23,28 @@
 namespace quorate::inline v1::service {
 
 /// Adds `--name`, unless the program has its own. The table refers to `o`, which must outlive it.
-inline void add_name_flag(flag_table& t, process_options& o) {
+[[gnu::cold]] inline void add_name_flag(flag_table& t, process_options& o) {
     if (t.has("--name")) return;
-    t.add({"--name", "NAME",
-           "the name of the cluster. Servers with different names refuse each other, and a server "
-           "without a name accepts any",
-           [&o](std::string const& name, std::string const& value) {
-               if (127 < value.size()) return name + ": must have at most 127 bytes";
-               return text_into(o.cluster_name)(name, value);
-           }});
+    t.add("--name", "NAME",
+          "the name of the cluster. Servers with different names refuse each other, and a server "
+          "without a name accepts any",
+          [&o](std::string const& name, std::string const& value) {
+              if (127 < value.size()) return name + ": must have at most 127 bytes";
+              return text_into(o.cluster_name)(name, value);
+          });
 }
 
-/// The table refers to `o`, which must outlive it.
-inline void add_autopilot_flags(flag_table& t, process_options& o) {
+struct placement_help {
+    char const* autopilot;
+    char const* zone;
+    char const* stable_after;
+    char const* dead_after;
+    char const* remove_after;
+};
+
+/// What the autopilots of nodes and hosts share. The table refers to `o`, which must outlive it.
+[[gnu::cold]] inline void add_placement_flags(flag_table& t, process_options& o,
+                                              placement_help const& help) {
     constexpr std::uint64_t hour = 3'600'000;
     constexpr std::uint64_t year = hour * 24 * 365;
     auto const read_zone = [&o](std::string const& name, std::string const& value) {
@@ -45,46 +55,50 @@ inline void add_autopilot_flags(flag_table& t, process_options& o) {
         if (membership::is_valid_zone(value)) return std::string{};
         return name + ": " + in_quotes(value) + " " + membership::zone_rule;
     };
-    auto const time_into = [](auto& out, std::uint64_t min, std::uint64_t max) {
-        return [read = bounded_into(out, min, max)](std::string const& name,
-                                                    std::string const& value) {
-            auto const error = read(name, value);
-            return error.empty() ? error : error + ": give milliseconds";
-        };
-    };
-    t.add({"--autopilot", "",
-           "lets the cluster readmit members that lost their disks, give the places of dead voters "
-           "to spares, and admit new servers as spares (doc/autopilot.md). Give it to all servers. "
-           "With --found, all servers use the same list at every start, also those that are not in "
-           "it. A peer port that other hosts can reach requires --peer-tls or --trust-network",
-           assign_to(o.autopilot, true)});
-    t.add({"--zone", "NAME",
-           "the zone in which this server runs, such as a data center or a rack. The cluster "
-           "stores it when this server becomes a member, and the autopilot stores later changes",
-           read_zone});
-    t.add({"--stable-after", "MS",
-           "how long a server must be steady before the autopilot relies on it, and the shortest "
-           "pause between two changes. It must be longer than --election-timeout; default: 10000, "
-           "or three election timeouts if that is longer",
-           time_into(o.stable_after, 100, hour)});
-    t.add({"--dead-after", "MS",
-           "how long a voter must fail before the autopilot gives its place to a spare. Choose "
-           "more than a restart takes; default: 300000, or --stable-after if that is longer",
-           time_into(o.dead_after, 100, year)});
-    t.add({"--remove-after", "MS",
-           "how long a spare must be silent before the autopilot removes it; at least "
-           "--dead-after. Default 0: never",
-           time_into(o.remove_after, 0, year)});
-    t.add({"--max-members", "N",
-           "the autopilot admits no server while the cluster has N members; default " +
-               std::to_string(autopilot_options{}.members_max),
-           bounded_into(o.members_max, 1, membership::members_max)});
+    t.group(flag_headings::basics);
+    t.add("--autopilot", "", help.autopilot, assign_to(o.autopilot, true));
+    t.group(flag_headings::placement);
+    t.add("--zone", "NAME", help.zone, read_zone);
+    t.add("--stable-after", "TIME", help.stable_after, duration_into(o.stable_after, 100, hour));
+    t.add("--dead-after", "TIME", help.dead_after, duration_into(o.dead_after, 100, year));
+    t.add("--remove-after", "TIME", help.remove_after, duration_into(o.remove_after, 0, year));
+}
+
+/// Those of a node or a witness.
+[[gnu::cold]] inline void add_autopilot_flags(flag_table& t, process_options& o) {
+    add_placement_flags(
+        t, o,
+        {.autopilot =
+             "lets the cluster readmit members that lost their disks, give the places of dead "
+             "voters "
+             "to spares, and admit new servers as spares (doc/autopilot.md). Give it to all "
+             "servers. "
+             "With --found, all servers use the same list at every start, also those that are not "
+             "in "
+             "it. A peer port that other hosts can reach requires --peer-tls or --trust-network",
+         .zone =
+             "the zone in which this server runs, such as a data center or a rack. The cluster "
+             "stores it when this server becomes a member, and the autopilot stores later changes",
+         .stable_after =
+             "how long a server must be steady before the autopilot relies on it, and the shortest "
+             "pause between two changes. It must be longer than --election-timeout; default: 10s, "
+             "or three election timeouts if that is longer",
+         .dead_after =
+             "how long a voter must fail before the autopilot gives its place to a spare. Choose "
+             "more than a restart takes; default: 5m, or --stable-after if that is longer",
+         .remove_after =
+             "how long a spare must be silent before the autopilot removes it; at least "
+             "--dead-after. Default 0: never"});
+    t.add("--max-members", "N",
+          "the autopilot admits no server while the cluster has N members; default " +
+              std::to_string(autopilot_options{}.members_max),
+          bounded_into(o.members_max, 1, membership::members_max));
     add_name_flag(t, o);
 }
 
 /// Fills in the autopilot's defaults, and checks its flags against each other. Returns one line
 /// that says what is wrong, or an empty string.
-inline std::string complete_autopilot(process_options& o) {
+[[gnu::cold]] inline std::string complete_autopilot(process_options& o) {
     using std::chrono::milliseconds;
     if (!o.autopilot) {
         for (auto const& [option, is_given] : {std::pair{"--stable-after", o.stable_after.count()},

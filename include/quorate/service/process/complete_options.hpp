@@ -25,7 +25,7 @@ inline bool is_everywhere(std::string_view address) {
 }
 
 /// Derives the times that were not given from the election timeout, and checks them.
-inline std::string complete_times(process_options& o) {
+[[gnu::cold]] inline std::string complete_times(process_options& o) {
     if (o.heartbeat == process_options::not_given)
         o.heartbeat = std::max(1U, o.election_timeout / 10);
     if (o.election_wait == process_options::not_given) o.election_wait = 2 * o.election_timeout;
@@ -38,7 +38,7 @@ inline std::string complete_times(process_options& o) {
 
 /// Checks the address that the other nodes dial. `self` is this node in the list of first members,
 /// or null if there is no list.
-inline std::string complete_advertised(process_options& o, first_member const* self) {
+[[gnu::cold]] inline std::string complete_advertised(process_options& o, first_member const* self) {
     auto const port_of = [](std::string_view address) {
         return address.substr(address.rfind(':') + 1);
     };
@@ -58,7 +58,7 @@ inline std::string complete_advertised(process_options& o, first_member const* s
 }
 
 /// Checks the form of each address. A port alone means 127.0.0.1 for `--metrics` and `--admin`.
-inline std::string complete_addresses(process_options& o) {
+[[gnu::cold]] inline std::string complete_addresses(process_options& o) {
     for (auto* const address : {&o.metrics, &o.admin})
         if (!address->empty() && address->find(':') == std::string::npos)
             address->insert(0, "127.0.0.1:");
@@ -81,7 +81,7 @@ inline std::string complete_addresses(process_options& o) {
 }
 
 /// Checks the flags of a rehearsal. It allows `--found`, which a server's usual command may have.
-inline std::string refuse_rehearsal_flags(process_options const& o) {
+[[gnu::cold]] inline std::string refuse_rehearsal_flags(process_options const& o) {
     if (!o.rehearse && !o.save_results.empty()) return "--save-results needs --rehearse";
     if (!o.rehearse && !o.compare_results.empty()) return "--compare-results needs --rehearse";
     bool const is_found = o.mode == start_mode::bootstrap && o.may_have_data;
@@ -93,7 +93,7 @@ inline std::string refuse_rehearsal_flags(process_options const& o) {
 
 /// Checks the flags that depend on the role, and fills in a witness's defaults. `self` is this node
 /// in the list of first members, or null.
-inline std::string complete_role(process_options& o, first_member const* self) {
+[[gnu::cold]] inline std::string complete_role(process_options& o, first_member const* self) {
     if (self && self->witness && o.starts_automatically()) o.witness = true;
     if (self && self->witness && !o.witness)
         return "the list of members has this node as a witness: give --witness, or remove /witness";
@@ -115,7 +115,8 @@ inline std::string complete_role(process_options& o, first_member const* self) {
 }
 
 /// Checks the list of first members. `self` is this node in it, or null.
-inline std::string refuse_members(process_options const& o, first_member const* self) {
+[[gnu::cold]] inline std::string refuse_members(process_options const& o,
+                                                first_member const* self) {
     std::string const flag = o.may_have_data ? "--found" : "--bootstrap";
     auto const id = std::to_string(o.id.value);
     if (o.mode == start_mode::bootstrap && !self && !o.starts_automatically())
@@ -140,7 +141,7 @@ inline std::string refuse_members(process_options const& o, first_member const* 
 }
 
 /// Checks the options against each other, and fills in the defaults that depend on others.
-inline std::string complete_options(process_options& o) {
+[[gnu::cold]] inline std::string complete_options(process_options& o) {
     // The usual command of a server with an autopilot may be extended by any offline command.
     if (o.may_have_data && o.mode != start_mode::bootstrap && !o.autopilot)
         return start_flags_conflict;
@@ -176,7 +177,8 @@ inline std::string complete_options(process_options& o) {
 /// For a program whose only HTTP routes are those of `--admin`: the flags of that port need it, and
 /// it must not be a way around the checks on clients. `login_flag` names the program's own flag
 /// that makes clients log in, if it was given.
-inline std::string refuse_admin_flags(process_options const& o, std::string const& login_flag) {
+[[gnu::cold]] inline std::string refuse_admin_flags(process_options const& o,
+                                                    std::string const& login_flag) {
     if (o.admin.empty()) {
         auto const differs = [&o](auto limit) { return o.limits.*limit != server_limits{}.*limit; };
         for (auto const& [option, is_given] :

@@ -39,8 +39,8 @@ inline flag_reader indexes_into(std::vector<log_index>& out) {
         for (auto const part : split_list(value)) {
             auto const number = parse_integer(part);
             if (!number || *number < 1)
-                return name + ": " + in_quotes(part) +
-                       " is not a log index; give a list such as 12,15";
+                return codecs::concat({name, ": ", in_quotes(part),
+                                       " is not a log index; give a list such as 12,15"});
             out.push_back({static_cast<std::uint64_t>(*number)});
         }
         return std::string{};
@@ -75,6 +75,10 @@ inline std::string version_line(std::string_view program) {
 
 struct flag_row : flag {
     std::string_view group{};  ///< its heading in the help
+    /// Of the flags with the same text here, one in a higher source overrides the others, unless
+    /// the switch that one of them names in `combines_with` is on; see `server_settings`.
+    std::string_view choice{};
+    std::string_view combines_with{};
 };
 
 /// The flags of a program, in the order of its help.
@@ -126,14 +130,6 @@ public:
         return codecs::concat({"unknown option ", in_quotes(name),
                                meant.empty() ? "; --help lists them" : "; did you mean ", meant,
                                meant.empty() ? "" : "?"});
-    }
-
-    /// The flag with this name, until the table changes. Precondition: there is one.
-    flag& at(std::string_view name) { return *std::ranges::find(flags_, name, &flag::name); }
-
-    /// Removes the flag with this name, if there is one.
-    void remove(std::string_view name) {
-        std::erase_if(flags_, [name](flag const& f) { return f.name == name; });
     }
 
     /// Accepts positional words: the arguments that are neither flags nor their values, and all

@@ -10,21 +10,28 @@
 #include <functional>
 #include <new>
 #include <quorate/backups/restore.hpp>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/utf8_path.hpp>
 #include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/options.hpp>
 #include <quorate/service/process/own_process.hpp>
 #include <quorate/service/process/recover.hpp>
+#include <quorate/service/process/related_limits.hpp>
 #include <quorate/service/process/restore.hpp>
+#include <quorate/service/process/server_settings.hpp>
 #include <quorate/service/text/members.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/text_file.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 #include <system_error>
 #include <utility>
 #include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::service {
 
@@ -58,14 +65,50 @@ struct server_program {
     program_names names;
     std::string help;  ///< the whole text of `--help`
     /// Reads the arguments into the options, and completes them. Returns one line that says what is
-    /// wrong, or an empty string.
-    std::function<std::string(std::vector<std::string> const&)> parse;
+    /// wrong, or an empty string. Unused if there are `settings`.
+    std::function<std::string(std::vector<std::string> const&)> parse{};
     backups::state_versions versions;  ///< of the state machine, for `--restore`
     /// Runs the server, and returns the exit code. The log lives until this returns.
     std::function<int(server_log&)> run;
     /// If it is given, `--restore` refuses a backup that this machine cannot load.
     offline_machine_maker make_machine{};
+
+    /// Reads the options from all sources. The fields below count only with it.
+    server_settings* settings = nullptr;
+    /// Completes the options that `settings` has read. Returns what is wrong, as `parse` does.
+    std::function<std::string()> complete{};
+    std::function<std::string()> check{};     ///< likewise, the further checks of `--check-config`
+    std::string version{};                    ///< the whole text of `--version`
+    std::span<std::string const> defaults{};  ///< arguments of the lowest precedence
 };
+
+/// What `--version` prints for a user's program, whose `version` may be empty.
+inline std::string service_version_line(std::string_view program, std::string_view version) {
+    return codecs::concat({program, version.empty() ? "" : " ", version, " (quorate ",
+                           QUORATE_VERSION_STRING, ")\n"});
+}
+
+/// Returns one line that says what is wrong, or an empty string. Sets `output` if the program must
+/// print that instead of running.
+[[gnu::cold]] inline std::string read_options(std::vector<std::string> const& arguments,
+                                              process_options& o, server_program const& program,
+                                              std::string& output) {
+    auto* const s = program.settings;
+    auto error =
+        s ? s->read(arguments, process_environment(), program.defaults) : program.parse(arguments);
+    if (s) o.help = s->wants_help;
+    if (o.help || (s && s->wants_version)) {
+        output = o.help ? program.help : program.version;
+        return "";
+    }
+    if (error.empty() && s) error = s->with_sources(program.complete());
+    if (error.empty()) error = read_peers(o);
+    if (!error.empty() || !s) return error;
+    warn_of_idle_flags(*s, o);
+    if (!s->wants_check) return "";
+    output = s->report() + "# The settings are valid. All others have the defaults of --help.\n";
+    return s->with_sources(program.check());
+}
 
 /// The `main` of a program that cannot restore or recover. It takes over the signals and standard
 /// streams, parses the arguments into `options`, and prints the help or runs. Returns the exit code
@@ -75,17 +118,19 @@ inline int run_program(int argc, char** argv, process_options& options,
     keep_standard_streams();
     outlive_signals();
     server_log log{program.names.program};
-    auto error = program.parse(words_as_typed(argc, argv));
+    std::string output;
+    auto const error = read_options(words_as_typed(argc, argv), options, program, output);
     log.use_json(options.logs_json);
-    if (options.help) {
-        std::fwrite(program.help.data(), 1, program.help.size(), stdout);
-        return 0;
-    }
-    if (error.empty()) error = read_peers(options);
+    if (program.settings)
+        for (auto const& warning : program.settings->warnings) log.warn(warning);
     if (!error.empty()) {
         if (options.logs_json) log.error(error);
         else print_error(program.names.program, error);
         return 2;
+    }
+    if (options.help || !output.empty()) {
+        std::fwrite(output.data(), 1, output.size(), stdout);
+        return 0;
     }
     try {
         return program.run(log);
@@ -119,5 +164,7 @@ int process_main(int argc, char** argv, process_options& options, server_program
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

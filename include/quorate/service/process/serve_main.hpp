@@ -7,7 +7,9 @@
 #include <chrono>
 #include <concepts>
 #include <cstddef>
+#include <cstdint>
 #include <quorate/service/machine/open_server.hpp>
+#include <quorate/service/process/check_config.hpp>
 #include <quorate/service/process/complete_options.hpp>
 #include <quorate/service/process/node_setup.hpp>
 #include <quorate/service/process/process_main.hpp>
@@ -35,8 +37,9 @@ class served_node {
 public:
     using policies = Policies;
 
-    served_node(server_process& process, served_program<Policies> const& program)
-        : process_{process}, program_{program} {}
+    served_node(server_process& process, served_program<Policies> const& program,
+                std::uint64_t entry_bytes_max)
+        : process_{process}, program_{program}, entry_bytes_max_{entry_bytes_max} {}
 
     served_program<Policies> const& program() const { return program_; }
     /// Descriptors that clients leave for the state machine's own files.
@@ -44,6 +47,7 @@ public:
     node_options<Policies> make_options(worker_pool::executor_type const& disk) {
         auto n = process_.make_node_options<Policies>(disk);
         n.leader_wait = std::chrono::milliseconds{process_.options().election_wait};
+        n.entry_bytes_max = entry_bytes_max_;
         return n;
     }
     /// Returns one line that says what is wrong, or an empty string.
@@ -74,6 +78,7 @@ public:
 private:
     server_process& process_;
     served_program<Policies> const& program_;
+    std::uint64_t entry_bytes_max_;
     any_node<Policies> node_;
 };
 
@@ -83,10 +88,15 @@ int serve_main(int argc, char** argv, served_program<Policies> const& program) {
         .program = program.name.empty() ? program_name(argc > 0 ? argv[0] : "") : program.name,
         .clients = "clients and operators"};
     process_options options;
-    auto const flags = serve_flags(options, names, serves_tls<Policies>, program.flags);
-    auto const parse = [&](std::vector<std::string> const& arguments) {
-        auto error = flags.parse(arguments, options.help);
-        return !error.empty() || options.help ? error : complete_options(options);
+    server_settings settings{serve_flags(options, names, serves_tls<Policies>, program.flags)};
+    auto entry_bytes_max = node_options<Policies>{}.entry_bytes_max;
+    auto const complete = [&] {
+        fit_request_limits(settings, options.limits, entry_bytes_max, entry_payload_max);
+        return complete_options(options);
+    };
+    auto const check = [&] {
+        return check_service<node_options<Policies>, serves_tls<Policies>>(options, settings,
+                                                                           bool{program.configure});
     };
     auto const run = [&](server_log& log) {
         if (!options.salvage.empty())
@@ -95,12 +105,22 @@ int serve_main(int argc, char** argv, served_program<Policies> const& program) {
             return rehearse_command<Policies>(options, names, program.make_machine);
         // A look-up may take long. Until the process object exists, a signal ends the process.
         auto const place = place_of(options);
-        return serving_process<served_node<Policies>>{names, options, place, log, 3, program}.run();
+        return serving_process<served_node<Policies>>{names, options, place,          log,
+                                                      3,     program, entry_bytes_max}
+            .run();
     };
-    return process_main<Policies>(argc, argv, options,
-                                  {names, serve_help(flags, names, program.summary), parse,
-                                   program.versions, run, program.make_machine},
-                                  program.first_quorum);
+    return process_main<Policies>(
+        argc, argv, options,
+        {.names = names,
+         .help = serve_help(settings, names, program.summary, serves_tls<Policies>),
+         .versions = program.versions,
+         .run = run,
+         .make_machine = program.make_machine,
+         .settings = &settings,
+         .complete = complete,
+         .check = check,
+         .version = service_version_line(names.program, program.version)},
+        program.first_quorum);
 }
 
 }  // namespace quorate::inline v1::service

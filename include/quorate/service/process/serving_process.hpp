@@ -13,6 +13,7 @@
 #include <quorate/service/process/host_facts.hpp>
 #include <quorate/service/process/monitor_port.hpp>
 #include <quorate/service/process/node_setup.hpp>
+#include <quorate/service/process/related_limits.hpp>
 #include <quorate/service/process/serve_flags.hpp>
 #include <quorate/service/process/server_process.hpp>
 #include <quorate/service/process/worker_pool.hpp>
@@ -79,6 +80,8 @@ private:
         if (!error.empty()) return error;
         error = served_.make(network_.get_executor(), std::move(of_node), of_port);
         if (!error.empty()) return error;
+        if (auto const warning = replaced_limits(o.limits, of_port.limits); !warning.empty())
+            process_.log().warn(warning);
         return open_ports(std::move(of_port)).text;
     }
     template <class Options>

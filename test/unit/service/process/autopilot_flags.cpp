@@ -73,7 +73,7 @@ BOOST_FIXTURE_TEST_CASE(wrong_flags_say_what_to_do, command_line) {
     BOOST_TEST(parse({"--zone="}) == "--zone needs a value");
     BOOST_TEST(parse({"--zone=a b"}).starts_with("--zone: 'a b' must have at most 63"));
     BOOST_TEST(parse({"--max-members=65"}) == "--max-members: '65' is not a number from 1 to 64");
-    BOOST_TEST(parse({"--stable-after=10"}).ends_with("3600000: give milliseconds"));
+    BOOST_TEST(parse({"--stable-after=10"}).ends_with("to 1h; the units are ms, s, m, h and d"));
     BOOST_TEST(parse_usual({"--stable-after=1000"})
                    .starts_with("--stable-after 1000 must be longer than --election-timeout 1000"));
     BOOST_TEST(parse_usual({"--dead-after=9999"}) ==

@@ -62,9 +62,8 @@ BOOST_AUTO_TEST_CASE(each_limit_has_a_flag) {
 BOOST_AUTO_TEST_CASE(the_waits_of_a_stop_are_in_milliseconds) {
     process_options o;
     std::vector<std::string> const arguments{"--stop-delay=1500", "--stop-timeout=1s"};
-    BOOST_TEST(serve_flags(o, {"p"}, false, {}).parse(arguments, o.help) ==
-               "--stop-timeout: '1s' is not a number from 0 to 2147483647");
-    BOOST_TEST((o.stop.delay.count() == 1500 && o.stop.timeout.count() == 10'000));
+    BOOST_TEST(serve_flags(o, {"p"}, false, {}).parse(arguments, o.help) == "");
+    BOOST_TEST((o.stop.delay.count() == 1500 && o.stop.timeout.count() == 1000));
     std::vector<std::string> const valid{"--stop-timeout=2500"};
     BOOST_TEST(serve_flags(o, {"p"}, false, {}).parse(valid, o.help) == "");
     BOOST_TEST((o.stop.delay.count() == 1500 && o.stop.timeout.count() == 2500));
@@ -76,7 +75,7 @@ BOOST_AUTO_TEST_CASE(a_duration_outside_its_range_is_rejected) {
         std::vector<std::string> const arguments{"--idle-timeout", value};
         return serve_flags(o, {"p"}, false, {}).parse(arguments, o.help);
     };
-    BOOST_TEST(error("99") == "--idle-timeout: '99' is not a number from 100 to 2147483647");
+    BOOST_TEST(error("99").starts_with("--idle-timeout: '99' is not a duration from 100ms to "));
     BOOST_TEST(error("100") == "");
     BOOST_TEST(error("2147483647") == "");
     BOOST_TEST(error("2147483648") != "");
@@ -97,7 +96,7 @@ BOOST_AUTO_TEST_CASE(a_flag_of_the_port_names_a_value_that_cannot_work) {
     BOOST_TEST(error("--unknown-status", "504") == "");
     for (auto const* bad : {"503", "200", "x", "4294967816"})
         BOOST_TEST(error("--unknown-status", bad).starts_with("--unknown-status"), bad);
-    for (auto const* bad : {"0", "-1", "1s", "2147483648"})
+    for (auto const* bad : {"0", "-1", "1K", "2147483648"})
         BOOST_TEST(error("--idle-timeout", bad).starts_with("--idle-timeout"), bad);
 }
 

@@ -113,8 +113,10 @@ BOOST_AUTO_TEST_CASE(the_times_of_elections_fit_together) {
                "it must be at least three times --heartbeat");
     BOOST_TEST(error({"--election-timeout", "0"}).starts_with("--election-timeout 0 is too short"));
     BOOST_TEST(error({"--heartbeat", "0"}) == "--heartbeat: must be at least 1 millisecond");
-    BOOST_TEST(error({"--heartbeat", "1s"}) ==
-               "--heartbeat: '1s' is not a number from 0 to 100000000");
+    BOOST_TEST(error({"--heartbeat=1s", "--election-timeout=0.5m", "--snapshot-log=1G",
+                      "--disk-reserve=2G"}) == "");
+    BOOST_TEST((o.heartbeat == 1000 && o.election_timeout == 30'000 && o.snapshot_log == 1024 &&
+                o.disk_reserve == 2048));
 }
 
 BOOST_AUTO_TEST_CASE(the_others_dial_what_the_list_says) {

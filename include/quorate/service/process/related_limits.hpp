@@ -1,0 +1,102 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_RELATED_LIMITS_HPP
+#define QUORATE_SERVICE_PROCESS_RELATED_LIMITS_HPP
+
+#include <algorithm>
+#include <cstdint>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/process/server_settings.hpp>
+#include <string>
+#include <string_view>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// Flags that need other limits raised, or that other settings leave without effect. Pure.
+namespace quorate::inline v1::service {
+
+/// Whether the flag `cause` decides over the limit `name`: only a default gives way.
+inline bool may_raise(server_settings const& s, std::string_view name, std::string_view cause) {
+    return !s.is_given(name) && s.source_of(name) < s.source_of(cause);
+}
+
+template <class Size>
+[[gnu::cold]] void raise_limit(server_settings& s, char const* name, Size& limit,
+                               std::uint64_t needed, char const* cause) {
+    if (needed <= limit || !may_raise(s, name, cause)) return;
+    limit = static_cast<Size>(needed);
+    if (s.flags().has(name)) s.note_raised(name, amount_text(needed, dimension::bytes), cause);
+}
+
+/// Raises the port's limits and `entry_bytes`, the latter up to `entry_ceiling`, so that requests
+/// as large as `--max-command` and `--max-body` can pass. Warns if they cannot.
+[[gnu::cold]] inline void fit_request_limits(server_settings& s, server_limits& l,
+                                             std::uint64_t& entry_bytes,
+                                             std::uint64_t entry_ceiling) {
+    constexpr std::uint64_t envelope = 4096;  // for the session, the caller and the time
+    auto const if_set = [&s](char const* name, std::uint64_t bytes) {
+        bool const is_set = s.source_of(name) != setting_source::none;
+        return is_set && s.flags().find(name)->group != flag_headings::own ? bytes : 0;
+    };
+    auto const command = std::min(if_set("--max-command", l.command_bytes_max), entry_ceiling);
+    auto const body = if_set("--max-body", l.body_bytes_max);
+    auto const* const cause = command < body ? "--max-body" : "--max-command";
+    auto const largest = std::max(command, body);
+    raise_limit(s, "--max-command", l.command_bytes_max, entry_bytes, "--max-entry");
+    raise_limit(s, "--max-body", l.body_bytes_max, command, "--max-command");
+    raise_limit(s, "--max-entry", entry_bytes, std::min(largest + envelope, entry_ceiling), cause);
+    raise_limit(s, "--max-json-memory", l.json_value_bytes_max, 2 * largest, cause);
+    raise_limit(s, "--max-client-memory", l.memory_bytes_max, 2 * largest, cause);
+
+    auto const of_log = codecs::concat({"exceeds the largest log entry, so commands above ",
+                                        amount_text(entry_bytes, dimension::bytes), " are rejected",
+                                        s.flags().has("--max-entry") ? "; see --max-entry" : ""});
+    if (entry_bytes < l.command_bytes_max) s.warn_if_given("--max-command", of_log);
+    if (entry_bytes < body) s.warn_if_given("--max-body", of_log);
+    if (l.memory_bytes_max < largest)
+        s.warn_if_given(cause, "exceeds --max-client-memory, so large requests may be rejected");
+    if (l.json_value_bytes_max < body)
+        s.warn_if_given("--max-body", "exceeds --max-json-memory, so large bodies may be rejected");
+}
+
+[[gnu::cold]] inline void warn_of_idle_flags(server_settings& s, process_options const& o) {
+    if (!o.access.empty() && !o.hosts.empty())
+        s.warn_if_given("--host", "has no effect with --access, which allows every host name");
+    if (s.flags().has("--request-timeout") && o.limits.request_time.count() < o.election_wait)
+        s.warn_if_given("--election-wait", "is cut short by --request-timeout");
+    if (o.witness)
+        for (auto const* const name : {"--max-command", "--max-watches"})
+            s.warn_if_given(name, "has no effect on a witness, which serves no clients");
+}
+
+/// The warning for limits that flags have changed and a program's `configure` has then replaced;
+/// empty if there are none.
+[[gnu::cold]] inline std::string replaced_limits(server_limits const& given,
+                                                 server_limits const& used) {
+    server_limits const usual;
+    std::string names;
+    auto const compare = [&](char const* name, auto limit) {
+        if (given.*limit != usual.*limit && given.*limit != used.*limit)
+            names.append(" ").append(name);
+    };
+    compare("--max-body", &server_limits::body_bytes_max);
+    compare("--max-command", &server_limits::command_bytes_max);
+    compare("--max-json-tokens", &server_limits::json_tokens_max);
+    compare("--max-json-memory", &server_limits::json_value_bytes_max);
+    compare("--max-client-memory", &server_limits::memory_bytes_max);
+    compare("--max-watches", &server_limits::watches_max);
+    compare("--max-headers", &server_limits::head_bytes_max);
+    compare("--max-new-connections", &server_limits::new_connections_max);
+    compare("--request-timeout", &server_limits::request_time);
+    compare("--header-timeout", &server_limits::head_time);
+    compare("--idle-timeout", &server_limits::idle_time);
+    return names.empty() ? "" : "this program uses its own values in place of" + names;
+}
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif
