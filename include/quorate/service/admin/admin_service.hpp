@@ -3,7 +3,6 @@
 #ifndef QUORATE_SERVICE_ADMIN_ADMIN_SERVICE_HPP
 #define QUORATE_SERVICE_ADMIN_ADMIN_SERVICE_HPP
 
-#include <boost/asio/post.hpp>
 #include <boost/assert.hpp>
 #include <chrono>
 #include <functional>
@@ -30,19 +29,23 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::service {
 
 /// The port of a node or a host. It listens, checks rights, and hands each request to the handler
 /// of its route. It runs on the port's strand, except where noted.
 class admin_service : public std::enable_shared_from_this<admin_service> {
 public:
-    admin_service(owner_pointer owner, admin_options options)
+    [[gnu::cold]] admin_service(owner_pointer owner, admin_options options)
         : context_{std::move(owner), std::move(options)} {}
 
     /// Adds the operator's routes, reads the files and listens. Called once, before anything runs
     /// on the strand. Only a port for clients has `memory` and `meter`.
-    failure open(port_setup const& setup, std::shared_ptr<client_memory> const& memory = {},
-                 std::shared_ptr<port_meter> const& meter = {}) {
+    [[gnu::cold]] failure open(port_setup const& setup,
+                               std::shared_ptr<client_memory> const& memory = {},
+                               std::shared_ptr<port_meter> const& meter = {}) {
         if (auto bad = setup.add_routes(context_)) return bad;
         context_.routes.sets.push_back({node_routes});
         context_.routes.sets.push_back(backup_route_set(context_));
@@ -70,7 +73,7 @@ public:
         if (auto bad = port->listen(found, listen, memory ? "clients" : "operators")) return bad;
         port_ = port;
         address_ = port->address();
-        boost::asio::post(strand_, [self = shared_from_this(), port] { self->start(*port); });
+        post_job(strand_, [self = shared_from_this(), port] { self->start(*port); });
         return {};
     }
     port_executor const& strand() const { return strand_; }
@@ -78,14 +81,13 @@ public:
     port_context& context() { return context_; }
     std::shared_ptr<drain_progress> const& drain() const { return drain_; }
     /// Precondition: `open` has succeeded.
-    opened_port controls() {
+    [[gnu::cold]] opened_port controls() {
         auto const self = shared_from_this();
         return {address_,
                 [self] { self->close(); },
                 [self](port_files which) { return self->reload(which); },
                 [self](callback<> done) {
-                    boost::asio::post(self->strand_,
-                                      [self, done = std::move(done)] { self->finish(done); });
+                    post_job(self->strand_, [self, done = std::move(done)] { self->finish(done); });
                 },
                 drainer(),
                 [self](stop_options const& o, callback<> const& stop) {
@@ -98,15 +100,14 @@ private:
     /// From any thread. The program's functions and numbers are not used after this returns.
     void close() {
         hooks_->revoke();
-        boost::asio::post(strand_, [self = shared_from_this()] { self->close_port(); });
+        post_job(strand_, [self = shared_from_this()] { self->close_port(); });
     }
     /// From any thread. Blocks while it reads.
     failure reload(port_files which) {
         std::lock_guard const one_at_a_time{reload_guard_};
         std::optional<access_list> fresh;
         auto bad = read_files(fresh, which);
-        boost::asio::post(strand_, [self = shared_from_this(), fresh = std::move(fresh), bad,
-                                    which] {
+        post_job(strand_, [self = shared_from_this(), fresh = std::move(fresh), bad, which] {
             if (fresh) self->access_ = fresh;
             if (auto const port = self->port_.lock()) port->check_rights();
             if (bad && which != port_files::all) return;
@@ -131,14 +132,14 @@ private:
         done(s.drain_->is_complete(port->owes_answers(), now));
     }
     /// From any thread. The signals are caught when this returns.
-    void stop_on_signal(stop_options const& o, callback<> const& stop) {
+    [[gnu::cold]] void stop_on_signal(stop_options const& o, callback<> const& stop) {
         auto warn = [hooks = hooks_](std::string const& line) {
             hooks->log(line, events::severity::warning);
         };
         auto const plan = std::make_shared<planned_stop>(
             strand_, o, planned_stop::parts{[] {}, stop, std::move(warn)});
         plan->add_port(drainer());
-        boost::asio::post(strand_, [self = shared_from_this(), plan] {
+        post_job(strand_, [self = shared_from_this(), plan] {
             if (self->planned_stop_) self->planned_stop_->cancel();
             self->planned_stop_ = plan;
             if (!self->port_.expired()) plan->await_signal();
@@ -176,7 +177,7 @@ private:
             s.close_port();
         }));
     }
-    void finish(callback<> const& done) {
+    [[gnu::cold]] void finish(callback<> const& done) {
         auto const port = port_.lock();
         if (!port) return done();
         finished_.push_back(done);
@@ -256,5 +257,7 @@ failure open_admin_port(node_handle const& node, admin_options options, opened_p
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -26,6 +26,9 @@
 #include <string_view>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The operator's answers in JSON; doc/admin_http.md lists the fields. What is unknown is null.
 namespace quorate::inline v1::service {
 
@@ -52,7 +55,7 @@ http_response result_response(payloads::text text, Result const& result,
 }
 
 /// GET /v1/status. `of_group`: it was asked for below /v1/groups/ID/.
-inline http_response status_response(node_status const& s, bool of_group = false) {
+[[gnu::cold]] inline http_response status_response(node_status const& s, bool of_group = false) {
     auto const why_not = why_not_ready(s);
     auto const& saved = s.snapshots;
     bool const has_witness =
@@ -106,7 +109,7 @@ inline http_response status_response(node_status const& s, bool of_group = false
     return json_response(200, write_fields(out.begin_object(), m, omits).end_object());
 }
 
-inline payloads::member to_message(member_view const& m, bool is_old) {
+[[gnu::cold]] inline payloads::member to_message(member_view const& m, bool is_old) {
     payloads::member out{.id = m.id.value,
                          .address = m.address,
                          .store = to_text(m.store),
@@ -134,7 +137,7 @@ inline payloads::member to_message(member_view const& m, bool is_old) {
 }
 
 /// GET /v1/members
-inline payloads::member_list to_message(cluster_view const& v) {
+[[gnu::cold]] inline payloads::member_list to_message(cluster_view const& v) {
     payloads::member_list out{
         .asked = v.asked.value,
         .leader = number_or_null(v.leader.value),
@@ -167,7 +170,7 @@ inline payloads::member_list to_message(cluster_view const& v) {
     return out;
 }
 
-inline unsigned http_status_of(cluster_answer const& a) {
+[[gnu::cold]] inline unsigned http_status_of(cluster_answer const& a) {
     switch (a.kind) {
         case answer_kind::done:
         case answer_kind::planned: return 200;
@@ -189,7 +192,7 @@ inline char const* outcome_name(answer_kind kind) {
 }
 
 /// The response to a change or a transfer, or to a read of the members that failed.
-inline http_response answer_response(cluster_answer const& a) {
+[[gnu::cold]] inline http_response answer_response(cluster_answer const& a) {
     payloads::answer m{outcome_name(a.kind), {}, a.text};
     if (a.error != errc::ok) m.error = error_name(a.error);
     if (a.kind == answer_kind::planned && a.view) m.based_on = configuration_id_text(a.view->at);
@@ -240,5 +243,7 @@ inline http_response snapshot_response(snapshot_report const& r) {
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

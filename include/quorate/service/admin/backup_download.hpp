@@ -33,7 +33,8 @@ struct byte_range {
 
 /// The range that "bytes=A-B", "bytes=A-" or "bytes=-N" selects; it is empty if it lies outside the
 /// file. Nothing for any other text, which HTTP lets a server ignore.
-inline std::optional<byte_range> parse_range(std::string_view text, std::uint64_t size) {
+[[gnu::cold]] inline std::optional<byte_range> parse_range(std::string_view text,
+                                                           std::uint64_t size) {
     constexpr std::string_view unit = "bytes=";
     auto const dash = text.find('-');
     if (!same_word(text.substr(0, unit.size()), unit) || dash == std::string_view::npos)
@@ -131,8 +132,8 @@ inline http_response backup_response(held_backup const& b, std::string const& pr
 
 /// The response to GET /v1/backups/NAME for a file of this size, without its `source`. Sets the
 /// range that the source has to supply, which is empty if the response is a refusal.
-inline http_response download_response(http_head const& head, held_backup const& b,
-                                       std::uint64_t size, byte_range& range) {
+[[gnu::cold]] inline http_response download_response(http_head const& head, held_backup const& b,
+                                                     std::uint64_t size, byte_range& range) {
     auto const tag = "\"" + b.name + "-" + b.resume_key() + "\"";
     range = {};
     if (head.count("If-Match") != 0 && !lists_tag(head, "If-Match", tag))

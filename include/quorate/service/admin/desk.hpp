@@ -3,7 +3,6 @@
 #ifndef QUORATE_SERVICE_ADMIN_DESK_HPP
 #define QUORATE_SERVICE_ADMIN_DESK_HPP
 
-#include <boost/asio/post.hpp>
 #include <cstddef>
 #include <functional>
 #include <memory>
@@ -32,9 +31,8 @@ callback<Values...> on_strand(Self& self, F f) {
     return [weak = self.weak_from_this(), f = std::move(f)](Values... values) {
         auto const alive = weak.lock();
         if (!alive) return;
-        boost::asio::post(alive->strand(), [alive, f, ... values = std::move(values)]() mutable {
-            f(*alive, values...);
-        });
+        post_job(alive->strand(),
+                 [alive, f, ... values = std::move(values)]() mutable { f(*alive, values...); });
     };
 }
 

@@ -4,7 +4,6 @@
 #define QUORATE_SERVICE_ADMIN_HOST_SURVEY_HPP
 
 #include <algorithm>
-#include <boost/asio/post.hpp>
 #include <cstddef>
 #include <deque>
 #include <memory>
@@ -71,7 +70,7 @@ private:
         count_after({});
     }
     void count_after(group_id after) {
-        boost::asio::post(strand_, [self = shared_from_this(), after] {
+        post_job(strand_, [self = shared_from_this(), after] {
             if (!self->counting_.empty()) self->count_step(after);
         });
     }
@@ -105,7 +104,7 @@ private:
                           s.on_answer();
                       }));
         }
-        boost::asio::post(strand_, [self = shared_from_this()] { self->on_answer(); });
+        post_job(strand_, [self = shared_from_this()] { self->on_answer(); });
     }
     void on_answer() {
         if (--unanswered_ != 0 || lists_.empty()) return;

@@ -25,6 +25,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::service {
 
 /// Computes the wanted membership from the present one and an operator's request. The result names
@@ -68,7 +71,7 @@ public:
     std::string const& note() const { return note_; }
 
 private:
-    std::string edit(cluster_request const& r) {
+    [[gnu::cold]] std::string edit(cluster_request const& r) {
         switch (r.verb) {
             case cluster_verb::add: return add(r);
             case cluster_verb::remove: return remove(r);
@@ -90,7 +93,7 @@ private:
         }
         return "this command does not change the membership";
     }
-    std::string add(cluster_request const& r) {
+    [[gnu::cold]] std::string add(cluster_request const& r) {
         if (find(r.id))
             return name(r.id) +
                    " is a member already; if it has lost its disk, use the command 'replace'";
@@ -117,7 +120,7 @@ private:
         return votes(r.id) ? without_voter(r.id) : "";
     }
     /// The seat may be vacant already, if an earlier attempt did not complete.
-    std::string replace(cluster_request const& r) {
+    [[gnu::cold]] std::string replace(cluster_request const& r) {
         if (!find(r.id) && !votes(r.id)) return unknown(r.id);
         if (auto bad = taken(r); !bad.empty()) return bad;
         auto store = r.store;
@@ -157,7 +160,7 @@ private:
         m.witness = witness;
         if (witness) m.priority = 0;
     }
-    std::string is_there(cluster_request const& r, member_report const& old) {
+    [[gnu::cold]] std::string is_there(cluster_request const& r, member_report const& old) {
         auto const text = name(r.id) + " is a member already, with " + text_of(old.what.who.store);
         if (old.what.address != r.address)
             return text + ", at " + old.what.address +
@@ -173,8 +176,9 @@ private:
     }
     /// Why the member's present store keeps its seat for now; empty if it does not. If the new
     /// store has answered at the member's own address, it has taken the old one's place.
-    std::string stays(cluster_request const& r, member_report const& old, incarnation store,
-                      std::optional<incarnation> met, bool witness) {
+    [[gnu::cold]] std::string stays(cluster_request const& r, member_report const& old,
+                                    incarnation store, std::optional<incarnation> met,
+                                    bool witness) {
         if (store && store == met) return "";
         if (store && met)
             return "the server at " + r.address + " has " + text_of(*met) +
@@ -235,7 +239,7 @@ private:
                 (pauses ? "paused until it is resumed, even after a restart" : "no longer paused");
         return "";
     }
-    std::string change_system(cluster_request const& r) {
+    [[gnu::cold]] std::string change_system(cluster_request const& r) {
         if (auto bad = read_system(r.system, wanted_.quorum, hints_); !bad.empty()) return bad;
         for (auto id : wanted_.quorum.members())
             if (!find(id)) return name(id) + " is not a member: add it as a learner first";
@@ -254,7 +258,7 @@ private:
     }
     /// An interrupted move is stored in the log, so the next leader completes or undoes it. It
     /// never leaves both nodes as members.
-    std::string move(cluster_request const& r) {
+    [[gnu::cold]] std::string move(cluster_request const& r) {
         bool const has_from = find(r.id) || votes(r.id);
         if (r.id == r.to)
             return name(r.id) + " cannot take its own place: name another node to move to";
@@ -309,7 +313,7 @@ private:
         return "";
     }
 
-    std::string upgrade(cluster_request const& r) {
+    [[gnu::cold]] std::string upgrade(cluster_request const& r) {
         std::vector<member_view> members;
         members.reserve(now_.members.size());
         for (auto const& m : now_.members) members.push_back(service::view_of(m, false, {}, {}));
@@ -353,7 +357,8 @@ private:
         return decide_by_majority_of(
             all, "the last voter cannot be removed or demoted: add another voter first");
     }
-    std::string decide_by_majority_of(std::vector<node_id> const& all, char const* otherwise) {
+    [[gnu::cold]] std::string decide_by_majority_of(std::vector<node_id> const& all,
+                                                    char const* otherwise) {
         auto q = majority_of(all, wanted_.quorum);
         if (!q) return otherwise;
         std::size_t witnesses = 0;
@@ -438,5 +443,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -4,7 +4,6 @@
 #define QUORATE_SERVICE_ADMIN_METRICS_PORT_HPP
 
 #include <boost/asio/any_io_executor.hpp>
-#include <boost/asio/post.hpp>
 #include <chrono>
 #include <memory>
 #include <quorate/failure.hpp>
@@ -31,9 +30,8 @@ failure open_metrics_port(boost::asio::any_io_executor const& executor, std::str
         http_service{
             std::move(judge), {}, {monitor_connections_max, 4096, 0, 5s, 5s}, http_style::terse});
     if (auto bad = port->listen(found, address, "monitors")) return bad;
-    boost::asio::post(strand, [port] { port->start(); });
-    out = {port->address(),
-           [strand, port] { boost::asio::post(strand, [port] { port->close(); }); },
+    post_job(strand, [port] { port->start(); });
+    out = {port->address(), [strand, port] { post_job(strand, [port] { port->close(); }); },
            [] { return failure{}; }};
     return {};
 }

@@ -11,13 +11,16 @@
 #include <string>
 #include <string_view>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::service {
 
 /// Describes the operators' routes of a node or a host in OpenAPI 3.1. Pure.
 class admin_openapi {
 public:
     /// `needs_token`: the port has an access file.
-    static std::string text(route_list const& routes, bool needs_token) {
+    [[gnu::cold]] static std::string text(route_list const& routes, bool needs_token) {
         admin_openapi api;
         auto& out = api.out_;
         out.begin_object().field("openapi", "3.1.0").key("info").begin_object();
@@ -42,7 +45,7 @@ public:
 private:
     static constexpr char const* failed = R"({"$ref":"#/components/responses/failed"})";
 
-    void write_route(std::string const& path, route_row const& row) {
+    [[gnu::cold]] void write_route(std::string const& path, route_row const& row) {
         out_.key(path).begin_object().key(row.is_post() ? "post" : "get").begin_object();
         out_.field("operationId", row.id).field("summary", row.summary);
         out_.key("parameters").begin_array();
@@ -61,7 +64,7 @@ private:
         write_responses(row);
         out_.end_object().end_object();
     }
-    void write_responses(route_row const& row) {
+    [[gnu::cold]] void write_responses(route_row const& row) {
         bool const is_file = !row.is_post() && !row.result;
         auto const* const media = is_file ? "application/octet-stream" : "application/json";
         auto const schema = is_file         ? "{}"
@@ -98,7 +101,7 @@ private:
         out_.end_object().end_object().end_object();
     }
 
-    std::string request_schema(request_fields const& fields) {
+    [[gnu::cold]] std::string request_schema(request_fields const& fields) {
         auto const& type = *fields.type;
         auto const names = fields.list();
         json_writer out;
@@ -117,7 +120,7 @@ private:
     /// The schema of a response. Unlike that of `to_json`, it allows absent optional fields, and
     /// the further fields of later releases. `result` is the type of one more, optional field.
     // NOLINTNEXTLINE(misc-no-recursion): the type bounds the depth
-    std::string describe(json_type const& type, json_type const* result = nullptr) {
+    [[gnu::cold]] std::string describe(json_type const& type, json_type const* result = nullptr) {
         if (type.form == json_form::text) return R"({"type":"string"})";
         if (type.form == json_form::list)
             return R"({"type":"array","items":)" + describe(*type.parts[0]) + "}";
@@ -142,5 +145,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -21,6 +21,9 @@
 #include <quorate/service/page/zone_margin.hpp>
 #include <string>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The status page (doc/status_page.md). Pure.
 namespace quorate::inline v1::service {
 
@@ -51,8 +54,8 @@ inline html verdict_section(page_verdict const& verdict, html const& more) {
                 class_of(verdict.severity), verdict.headline, verdict.detail, more};
 }
 
-inline http_response page_response(std::string const& title, html const& header,
-                                   html const& sections) {
+[[gnu::cold]] inline http_response page_response(std::string const& title, html const& header,
+                                                 html const& sections) {
     // The empty icon keeps browsers from requesting /favicon.ico.
     html const page{
         "<!DOCTYPE html>\n<html lang='en'><head><meta charset='utf-8'>"
@@ -70,7 +73,7 @@ inline http_response page_response(std::string const& title, html const& header,
 }
 
 /// What is being repaired, and what the cluster survives besides the verdict's failures.
-inline html margin_notes(node_status const& status, cluster_view const& view) {
+[[gnu::cold]] inline html margin_notes(node_status const& status, cluster_view const& view) {
     html notes;
     auto const add = [&](char const* style, std::string const& text) {
         if (!text.empty()) notes += html{"<p class='{}'>{}</p>", style, text};
@@ -86,8 +89,9 @@ inline html margin_notes(node_status const& status, cluster_view const& view) {
 }
 
 /// What follows the verdict on a node.
-inline html verdict_notes(node_status const& status, std::optional<cluster_view> const& view,
-                          page_place const& place) {
+[[gnu::cold]] inline html verdict_notes(node_status const& status,
+                                        std::optional<cluster_view> const& view,
+                                        page_place const& place) {
     html more;
     if (status.witness)
         more = html{
@@ -104,7 +108,7 @@ inline html verdict_notes(node_status const& status, std::optional<cluster_view>
 }
 
 /// A change in progress and a possible upgrade; empty if there is neither.
-inline html notice_sections(cluster_view const& view, group_id group) {
+[[gnu::cold]] inline html notice_sections(cluster_view const& view, group_id group) {
     html out;
     if (!view.change.empty() || !view.committed)
         out += html{
@@ -129,7 +133,7 @@ inline html notice_sections(cluster_view const& view, group_id group) {
     return out;
 }
 
-inline html quorum_section(node_status const& status, cluster_view const& view) {
+[[gnu::cold]] inline html quorum_section(node_status const& status, cluster_view const& view) {
     auto const working =
         knows_health(status, view) ? std::optional{working_now(view)} : std::nullopt;
     auto const& systems = view.quorum.systems;
@@ -146,7 +150,8 @@ inline html quorum_section(node_status const& status, cluster_view const& view) 
     return html{"<section><h2>Quorum system</h2>{}</section>\n", out};
 }
 
-inline html node_section(node_status const& status, std::optional<cluster_view> const& view) {
+[[gnu::cold]] inline html node_section(node_status const& status,
+                                       std::optional<cluster_view> const& view) {
     html facts;
     auto const code = [](std::string const& text) { return html{"<code>{}</code>", text}; };
     auto const& snapshots = status.snapshots;
@@ -181,8 +186,9 @@ inline html node_section(node_status const& status, std::optional<cluster_view> 
 }
 
 /// GET /. `view` is empty if the node knows no membership.
-inline http_response status_page(node_status const& status, std::optional<cluster_view> const& view,
-                                 page_place const& place) {
+[[gnu::cold]] inline http_response status_page(node_status const& status,
+                                               std::optional<cluster_view> const& view,
+                                               page_place const& place) {
     auto const verdict = verdict_of(status, view);
     auto sections = verdict_section(verdict, verdict_notes(status, view, place));
     if (view) {
@@ -211,5 +217,7 @@ inline http_response status_page(node_status const& status, std::optional<cluste
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -35,8 +35,6 @@ struct http_verdict {
     std::optional<std::size_t> body_bytes_max{};  ///< in place of the port's limit
     std::string fields{};  ///< header fields for any response to this request, each with "\r\n"
     bool closes = false;   ///< the connection ends after the response
-    // With these two, a service need not find the route again.
-    http_handler handler{};
     std::optional<std::size_t> route{};  ///< for `port_meter::answered`
 };
 
@@ -201,7 +199,6 @@ private:
         }
         request_.caller = std::move(verdict.caller);
         request_.may = verdict.may;
-        request_.handler = std::move(verdict.handler);
         phase_ = phase::body;
         if (head.is_chunked) chunks_.emplace(bytes_max, limits_.head_bytes_max);
         if (input_.size() < (head.is_chunked ? 1 : head.content_length) && !head.is_http_1_0 &&
@@ -233,8 +230,7 @@ private:
     http_request complete(std::string body) {
         phase_ = phase::answer;
         request_.head.content_length = body.size();
-        return {request_.head, request_.caller, std::move(body), request_.may,
-                std::exchange(request_.handler, {})};
+        return {request_.head, request_.caller, std::move(body), request_.may};
     }
 
     /// After a request for an upgrade, a client or a proxy may send another protocol. But common

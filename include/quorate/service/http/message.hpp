@@ -49,18 +49,12 @@ struct http_head {
     bool is_get() const { return method == "GET" || method == "HEAD"; }
 };
 
-struct http_request;
-class http_responder;
-/// Executes a request for the route that was found in its head.
-using http_handler = std::function<void(http_request const&, http_responder const&)>;
-
 /// A request that was admitted, with its whole body.
 struct http_request {
     http_head head;
     std::string caller;  ///< its name in the access file; empty if there is no such file
     std::string body;
     right may = right::none;  ///< of the caller
-    http_handler handler{};   ///< of its verdict; may be null
 };
 
 /// Calls its argument, at once or later, with the next piece of a body; with nothing on an error.

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/system/error_code.hpp>
 #include <chrono>
@@ -16,6 +17,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/service/http/connection.hpp>
 #include <quorate/service/http/eviction.hpp>
+#include <quorate/service/port/callback.hpp>
 #include <quorate/service/port/listener.hpp>
 #include <quorate/service/port/turns.hpp>
 #include <string>
@@ -183,6 +185,11 @@ private:
     std::uint64_t last_checked_ = 0;
     bool is_timing_ = false;
 };
+
+/// For rare jobs. Asio compiles its whole path through a strand again for each type of handler.
+[[gnu::cold]] inline void post_job(port_executor const& strand, callback<> job) {
+    boost::asio::post(strand, std::move(job));
+}
 
 }  // namespace quorate::inline v1::service
 

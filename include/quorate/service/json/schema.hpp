@@ -21,11 +21,14 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Generates JSON Schema 2020-12, the dialect of OpenAPI 3.1, from the descriptions of types. Pure.
 namespace quorate::inline v1::service {
 
 /// A regular expression for the decimals from 1 to `most`, without leading zeros.
-inline std::string positive_pattern(std::uint64_t most) {
+[[gnu::cold]] inline std::string positive_pattern(std::uint64_t most) {
     auto const limit = std::to_string(most);
     std::string out = limit;
     if (limit.size() > 1) out += codecs::concat({"|[1-9][0-9]{0,", limit.size() - 2, "}"});
@@ -96,7 +99,7 @@ private:
                                                              : json_integers::numbers;
     }
 
-    std::string describe(json_type const& type) {
+    [[gnu::cold]] std::string describe(json_type const& type) {
         switch (type.form) {
             case json_form::boolean: return R"({"type":"boolean"})";
             case json_form::integer: return with_unit(type, integer(type));
@@ -126,7 +129,7 @@ private:
     }
 
     /// Makes the schema a component, and returns a reference to it.
-    std::string named(std::string_view type_name, std::string const& schema) {
+    [[gnu::cold]] std::string named(std::string_view type_name, std::string const& schema) {
         std::string stem;
         for (char const c : type_name) stem += is_json_name_character(c) ? c : '_';
         if (!is_input()) stem += integers() == json_integers::text ? "-output-text" : "-output";
@@ -192,7 +195,7 @@ private:
         }
         return refuses ? std::optional{known} : std::nullopt;
     }
-    std::string enumeration(json_type const& type) {
+    [[gnu::cold]] std::string enumeration(json_type const& type) {
         auto const known = known_values(type);
         if (!known && type.names.empty()) return integer(type);
         json_writer out;
@@ -211,7 +214,7 @@ private:
         return end(out.end_array());
     }
 
-    std::string floating(json_type const& type) {
+    [[gnu::cold]] std::string floating(json_type const& type) {
         // The bound of a float is the largest number of 17 digits that is not rounded to infinity.
         constexpr std::string_view of_float =
             R"({"type":"number","minimum":-3.4028235677973366e38,)"
@@ -234,8 +237,9 @@ private:
 
     /// An optional field of a struct may be absent from input, and a `since` field also from
     /// output. A later release may add fields to output.
-    std::string object(std::span<std::string_view const> names,
-                       std::span<json_type const* const> fields, bool is_alternative = false) {
+    [[gnu::cold]] std::string object(std::span<std::string_view const> names,
+                                     std::span<json_type const* const> fields,
+                                     bool is_alternative = false) {
         auto out = begin("object");
         out.key("properties").begin_object();
         for (std::size_t i = 0; i < names.size(); ++i)
@@ -290,5 +294,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

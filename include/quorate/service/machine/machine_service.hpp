@@ -4,7 +4,6 @@
 #define QUORATE_SERVICE_MACHINE_MACHINE_SERVICE_HPP
 
 #include <algorithm>
-#include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/core/no_exceptions_support.hpp>
 #include <chrono>
@@ -45,8 +44,8 @@ struct session_limit_request {
 /// Executes the routes of a state machine, on the strand of the port that has them.
 class machine_service : public std::enable_shared_from_this<machine_service> {
 public:
-    machine_service(port_context const& port, view_makers views, machine_desks desks,
-                    std::vector<std::string> origins)
+    [[gnu::cold]] machine_service(port_context const& port, view_makers views, machine_desks desks,
+                                  std::vector<std::string> origins)
         : owner_{port.owner},
           strand_{port.strand},
           timer_{port.strand},
@@ -256,7 +255,7 @@ private:
         return [this, is_local](group_id group, callback<view_message> done) {
             auto give = [self = shared_from_this(), done = std::move(done)](view_message view) {
                 view.has_sessions = self->machine().has_sessions;
-                boost::asio::post(self->strand_, [done, view = std::move(view)] { done(view); });
+                post_job(self->strand_, [done, view = std::move(view)] { done(view); });
             };
             if (!group && views_.of_port) {
                 views_.of_port(is_local, std::move(give));
@@ -326,8 +325,9 @@ inline constexpr route_row machine_routes[] = {
 };
 
 template <class>
-failure open_machine_port(port_setup const& setup, view_makers views, served_nodes nodes,
-                          machine_table const& machine, server_options o, opened_port& out) {
+[[gnu::cold]] failure open_machine_port(port_setup const& setup, view_makers views,
+                                        served_nodes nodes, machine_table const& machine,
+                                        server_options o, opened_port& out) {
     http_limits http{.head_bytes_max = o.limits.head_bytes_max,
                      .head_time = o.limits.head_time,
                      .idle_time = o.limits.idle_time,

@@ -23,6 +23,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Describes the routes of a service's clients (doc/http.md) in OpenAPI 3.1.
 namespace quorate::inline v1::service {
 
@@ -88,7 +91,7 @@ public:
           unknown_status_{unknown_status} {}
 
     /// Call it once.
-    std::string write(std::span<route_row const> rows) {
+    [[gnu::cold]] std::string write(std::span<route_row const> rows) {
         out_.begin_object().field("openapi", "3.1.0").key("info").begin_object();
         out_.field("title", machine_.name).field("version", "1");
         out_.field(
@@ -154,7 +157,7 @@ private:
     static std::string describe(route_row const& row, char const* end = ".") {
         return codecs::concat({row.summary, " Needs the right `", to_string(row.needs), "`", end});
     }
-    void write_route(route_row const& row) {
+    [[gnu::cold]] void write_route(route_row const& row) {
         using kind = machine_route::kind;
         parameter const closed[] = {
             {"Quorate-Session", "header", id_schema, "The session to close.", true}};
@@ -185,7 +188,7 @@ private:
         write_post(r);
     }
 
-    void write_command(route_row const& row, machine_operation const& command) {
+    [[gnu::cold]] void write_command(route_row const& row, machine_operation const& command) {
         parameter const all[] = {
             {"Quorate-Session", "header", id_schema, "A session that this caller has opened."},
             {"Quorate-Number", "header",
@@ -200,7 +203,7 @@ private:
                     result_schema(command.output)});
     }
 
-    void write_query(route_row const& row, machine_operation const& query) {
+    [[gnu::cold]] void write_query(route_row const& row, machine_operation const& query) {
         parameter const all[] = {
             {"at_least", "query", id_schema,
              "The `position` of an earlier response. The server reads its own state as soon as "
@@ -219,7 +222,7 @@ private:
                     result_schema(query.output)});
     }
 
-    void write_time(route_row const& row) {
+    [[gnu::cold]] void write_time(route_row const& row) {
         begin_path(row.path);
         out_.key("get").begin_object().field("operationId", row.id);
         out_.field("description", describe(row));
@@ -233,7 +236,7 @@ private:
         out_.end_object().end_object().end_object();
     }
 
-    void write_ready(std::string_view rejected) {
+    [[gnu::cold]] void write_ready(std::string_view rejected) {
         out_.key("/ready").begin_object().key("get").begin_object().field("operationId", "ready");
         out_.field("description", "Reports whether this server takes requests.");
         out_.key("security").literal("[]").key("responses").begin_object();
@@ -259,7 +262,7 @@ private:
                                              {"host_id", R"({"type":"integer"})", false},
                                              {"host_address", text_schema, false}}));
     }
-    void write_components(std::string const& rejected) {
+    [[gnu::cold]] void write_components(std::string const& rejected) {
         auto unknown = error_schema("unknown", R"({"type":"string","enum":["ended","passed"]})");
         if (unknown_status_ == 500) unknown = any_of(unknown, rejected);  // rejections have it too
         out_.key("components").begin_object().key("responses").begin_object();
@@ -293,7 +296,7 @@ private:
         out_.key(codecs::concat({layout_.node_prefix, path})).begin_object();
         if (split_group_path(layout_.node_prefix)) write_parameters({&group_number, 1});
     }
-    void write_post(post_route const& r) {
+    [[gnu::cold]] void write_post(post_route const& r) {
         begin_path(r.path);
         out_.key("post").begin_object().field("operationId", r.id);
         out_.key("tags").begin_array().value(r.path.substr(0, r.path.find('/'))).end_array();
@@ -404,5 +407,7 @@ inline std::string openapi_text(std::span<route_row const> rows, machine_operati
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -23,7 +23,7 @@
 namespace quorate::inline v1::service {
 
 /// What a leader's autopilot does about failed voters; empty if it sees none.
-inline std::string planned_repair_text(autopilot_status const& pilot) {
+[[gnu::cold]] inline std::string planned_repair_text(autopilot_status const& pilot) {
     bool has_failed_voter = false;
     for (auto const& s : pilot.servers)
         if (s.role == server_role::voter && s.is_failing()) has_failed_voter = true;
@@ -52,7 +52,7 @@ inline std::string silent_spares_text(cluster_view const& view) {
 }
 
 /// A message of the autopilot as a sentence. What it has between backticks becomes code.
-inline html sentence_of(std::string message) {
+[[gnu::cold]] inline html sentence_of(std::string message) {
     if (message.empty()) return {};
     if ('a' <= message[0] && message[0] <= 'z')
         message[0] = static_cast<char>(message[0] - 'a' + 'A');
@@ -78,7 +78,7 @@ inline html autopilot_label(autopilot_status const& pilot) {
 }
 
 /// Empty for a member that works, because the member table shows it.
-inline html autopilot_row(autopilot_server const& s) {
+[[gnu::cold]] inline html autopilot_row(autopilot_server const& s) {
     bool const applies = s.role == server_role::applicant;
     if (!applies && s.health == server_health::working && s.note.empty()) return {};
     constexpr char const* healths[] = {"Working", "Catching up", "Silent", "Cannot store the log",
@@ -100,7 +100,7 @@ inline html autopilot_row(autopilot_server const& s) {
 }
 
 /// What a leader's autopilot sees, will do, and has done.
-inline html autopilot_details(autopilot_status const& pilot) {
+[[gnu::cold]] inline html autopilot_details(autopilot_status const& pilot) {
     std::uint64_t spares = 0, working_spares = 0, made = 0, failed = 0;
     html rows;
     for (auto const& s : pilot.servers) {
@@ -129,7 +129,7 @@ inline html autopilot_details(autopilot_status const& pilot) {
 }
 
 /// Empty unless this node has an autopilot, or the cluster has stored a pause.
-inline html autopilot_section(node_status const& status, cluster_view const& view) {
+[[gnu::cold]] inline html autopilot_section(node_status const& status, cluster_view const& view) {
     auto const& pilot = status.autopilot;
     if (!pilot && !view.autopilot_paused) return {};
     html body;

@@ -196,7 +196,7 @@ private:
 
 /// A drawing with its caption. An SVG cannot wrap its content, so a drawing that is too wide for a
 /// phone is laid out twice, and the style shows one of the two.
-inline html gate_figure(gate_drawing const& drawing, std::string const& caption) {
+[[gnu::cold]] inline html gate_figure(gate_drawing const& drawing, std::string const& caption) {
     constexpr std::size_t wide = 840;
     constexpr std::size_t narrow = 296;
     auto const name = caption + ": " + drawing.description();
@@ -221,8 +221,8 @@ inline html gate_figure(gate_drawing const& drawing, std::string const& caption)
 
 /// The figures of one system: one for each rule if the rules differ, or if other voters count for
 /// them.
-inline html gate_figures(cluster_view const& view, system_view const& system,
-                         std::optional<working_voters> const& working) {
+[[gnu::cold]] inline html gate_figures(cluster_view const& view, system_view const& system,
+                                       std::optional<working_voters> const& working) {
     auto const figure = [&](question which, char const* caption) {
         return gate_figure({view, system, which, working}, caption);
     };

@@ -103,7 +103,7 @@ inline std::string full_strength_text(quorum_view const& quorum) {
 }
 
 /// Precondition: the cluster is exposed.
-inline page_verdict exposure_verdict(cluster_view const& view) {
+[[gnu::cold]] inline page_verdict exposure_verdict(cluster_view const& view) {
     assert(view.exposed_for);
     auto const holders = newest_holders(view);
     auto const start =
@@ -121,7 +121,7 @@ inline page_verdict exposure_verdict(cluster_view const& view) {
 
 /// Whether the cluster is protected or exposed, in one line. Empty if it has no witness, or if this
 /// is not the leader's view (rule: protected-is-proven).
-inline std::string protection_text(cluster_view const& view) {
+[[gnu::cold]] inline std::string protection_text(cluster_view const& view) {
     if (view.exposed_for) {
         auto const verdict = exposure_verdict(view);
         return verdict.headline + ". " + verdict.detail;
@@ -140,7 +140,8 @@ inline std::string protection_text(cluster_view const& view) {
 }
 
 /// One sentence for each reason why voters do not count, each followed by a blank.
-inline std::string missing_voters_text(quorum_view const& quorum, working_voters const& working) {
+[[gnu::cold]] inline std::string missing_voters_text(quorum_view const& quorum,
+                                                     working_voters const& working) {
     std::string out;
     auto const add = [&](slot_set slots, char const* of_one, char const* of_many) {
         if (slots.empty()) return;
@@ -158,7 +159,7 @@ inline std::string missing_voters_text(quorum_view const& quorum, working_voters
     return out;
 }
 
-inline page_verdict margin_verdict(cluster_view const& view) {
+[[gnu::cold]] inline page_verdict margin_verdict(cluster_view const& view) {
     auto const& quorum = view.quorum;
     auto const working = working_now(view);
     if (!working.unknown.empty())
@@ -185,7 +186,7 @@ inline page_verdict margin_verdict(cluster_view const& view) {
             "Survives " + survived_text(quorum, margin, working.any(), "further failure"), detail};
 }
 
-inline page_verdict leader_verdict(cluster_view const& view) {
+[[gnu::cold]] inline page_verdict leader_verdict(cluster_view const& view) {
     auto verdict = margin_verdict(view);
     if (view.exposed_for && verdict.severity != severity::bad) {
         auto exposure = exposure_verdict(view);
@@ -200,7 +201,7 @@ inline page_verdict leader_verdict(cluster_view const& view) {
 
 /// What a node without a leader can tell about witnesses; empty if none votes. A node does not
 /// learn why a vote is refused, so only a comparison of the logs can tell more.
-inline std::string waiting_text(node_status const& status, cluster_view const& view) {
+[[gnu::cold]] inline std::string waiting_text(node_status const& status, cluster_view const& view) {
     auto const& quorum = view.quorum;
     auto const witnesses = witnesses_of(quorum);
     slot_set others;
@@ -240,7 +241,8 @@ inline page_verdict admission_verdict(node_status const& status) {
     return {severity::neutral, "This node is waiting for its cluster", detail};
 }
 
-inline page_verdict verdict_of(node_status const& status, std::optional<cluster_view> const& view) {
+[[gnu::cold]] inline page_verdict verdict_of(node_status const& status,
+                                             std::optional<cluster_view> const& view) {
     switch (status.state) {
         case run_state::idle:
         case run_state::starting:

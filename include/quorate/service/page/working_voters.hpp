@@ -66,7 +66,7 @@ inline bool is_lagging(member_view const& m, cluster_view const& view) {
 }
 
 /// The voters that work according to a leader's view.
-inline working_voters working_now(cluster_view const& view) {
+[[gnu::cold]] inline working_voters working_now(cluster_view const& view) {
     working_voters working{{{}, {}, witnesses_of(view.quorum)}};
     if (view.exposed_for) working.newest = newest_holders(view);
     for (std::size_t slot = 0; slot < view.quorum.voters.size(); ++slot) {
@@ -100,7 +100,7 @@ inline slot_set seats_of(quorum_view const& quorum, system_view const& system, s
 
 /// The fewest seats of `up` without which gate `at` is not satisfied.
 /// Precondition: each seat occurs only once in the tree.
-inline slot_set smallest_cut(gate_tree const& tree, std::size_t at, slot_set up) {
+[[gnu::cold]] inline slot_set smallest_cut(gate_tree const& tree, std::size_t at, slot_set up) {
     auto const& gate = tree.gates()[at];
     std::vector<slot_set> cuts;
     std::vector<quorums::offer> offers;
@@ -124,8 +124,8 @@ inline slot_set smallest_cut(gate_tree const& tree, std::size_t at, slot_set up)
 }
 
 /// A smallest fatal set; nothing unless each rule is a tree in which each seat occurs only once.
-inline std::optional<slot_set> fatal_set_by_gates(quorum_view const& quorum,
-                                                  working_voters const& working) {
+[[gnu::cold]] inline std::optional<slot_set> fatal_set_by_gates(quorum_view const& quorum,
+                                                                working_voters const& working) {
     std::optional<slot_set> fatal;
     for (auto const& system : quorum.systems)
         for (auto const which : {question::commits, question::elects}) {

@@ -28,7 +28,8 @@ inline std::string any_name_of(std::vector<std::string> const& names) {
 
 /// What follows "the cluster". A zone without a voter that works is left out, because its loss
 /// changes nothing. Empty if no zone remains, or if there is no quorum even now.
-inline std::string zone_losses_text(cluster_view const& view, working_voters const& working) {
+[[gnu::cold]] inline std::string zone_losses_text(cluster_view const& view,
+                                                  working_voters const& working) {
     auto const survives = [&](slot_set lost) {
         return !effect_of_loss(view.quorum, working, lost).stops_writes;
     };
@@ -53,7 +54,7 @@ inline std::string only_copies_text(cluster_view const& view, working_voters con
 }
 
 /// What follows `full_strength_text`; empty if no voter has a zone.
-inline std::string full_strength_zones_text(cluster_view const& view) {
+[[gnu::cold]] inline std::string full_strength_zones_text(cluster_view const& view) {
     auto const losses = zone_losses_text(view, all_working(view.quorum));
     if (losses.empty()) return "";
     auto unplaced = all_working(view.quorum).any();
