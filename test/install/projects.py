@@ -74,8 +74,18 @@ def check_bundled_parts(prefix: Path) -> None:
     build = configure(prefix, SUBPROJECT + """
         add_library(storage INTERFACE)
         target_link_libraries(storage INTERFACE quorate::compiled)
-        export(TARGETS storage quorate quorate_compiled NAMESPACE app:: FILE app.cmake)""")
+        export(TARGETS storage quorate quorate_compiled quorate_service quorate_serve
+            NAMESPACE app:: FILE app.cmake)""")
     assert "quorate::" not in (build / "app.cmake").read_text()
+
+
+def check_ports_of_hosts(prefix: Path) -> None:
+    """Only the parts that can serve a host compile its routes."""
+    build = configure(prefix, SUBPROJECT)
+    for part, hosts in ("serve", 0), ("serve_tls", 0), ("service", 1), ("serve_groups", 1):
+        commands = run(["ninja", "-C", build, "-t", "commands", f"quorate_{part}"])
+        assert commands.count("node_ports_src.cpp\n") == 1, commands
+        assert commands.count("host_ports_src.cpp\n") == hosts, commands
 
 
 def check_modular_boost(prefix: Path, add_quorate: str) -> None:
@@ -138,6 +148,7 @@ def main() -> None:
             for generator in "Ninja", "Ninja Multi-Config":
                 check_archives(prefix, add_quorate, generator)
         check_bundled_parts(prefix)
+        check_ports_of_hosts(prefix)
         for add_quorate in SUBPROJECT, INSTALLED:
             check_modular_boost(prefix, add_quorate)
         check_vcpkg(Path(scratch))
