@@ -32,7 +32,7 @@ failure open_metrics_port(boost::asio::any_io_executor const& executor, std::str
     if (auto bad = port->listen(found, address, "monitors")) return bad;
     post_job(strand, [port] { port->start(); });
     out = {port->address(), [strand, port] { post_job(strand, [port] { port->close(); }); },
-           [] { return failure{}; }};
+           [](port_files) { return failure{}; }};
     return {};
 }
 
