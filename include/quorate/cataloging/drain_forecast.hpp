@@ -121,7 +121,6 @@ private:
     struct batch {
         std::uint64_t count;
         std::size_t choices;  ///< the position of their list of receivers
-        bool is_stranded;
     };
 
     static bool is_available(host_view const& h) {
@@ -140,7 +139,7 @@ private:
         return out;
     }
 
-    /// Places the largest replicas first, as the scheduler does.
+    /// Places the largest replicas first, as the scheduler does, and stranded ones last.
     result judge(node_id leaving, std::uint64_t& work) const {
         bool const witness = all_.host(leaving).witness();
         std::vector<receiver> hosts;
@@ -151,7 +150,7 @@ private:
         // The layouts count the moves in flight as done. About half of their cost stays.
         for (auto& h : hosts) h.disk.low_mark += all_.host(h.id).incoming / 2;
         std::vector<std::vector<receiver*>> choices;
-        std::multimap<std::uint64_t, batch, std::greater<>> batches;
+        std::multimap<std::pair<bool, std::uint64_t>, batch, std::greater<>> batches;
         for (auto const& [members, sizes] : layouts_) {
             if (!has_seat(members, leaving)) continue;
             auto receivers = choices_for(members, leaving, hosts, work);
@@ -159,16 +158,18 @@ private:
             bool const is_stranded = receivers.empty();
             if (is_stranded && members.quorum.empty())
                 for (auto& h : hosts)
-                    if (!has_seat(members, h.id)) receivers.push_back(&h);
+                    if (!has_seat(members, h.id) && h.disk.is_known()) receivers.push_back(&h);
             for (auto const& [bytes, count] : sizes)
-                batches.emplace(witness ? 0 : bytes, batch{count, choices.size(), is_stranded});
+                batches.emplace(std::pair{!is_stranded, witness ? 0 : bytes},
+                                batch{count, choices.size()});
             choices.push_back(std::move(receivers));
         }
         work += layouts_.size();
         result out;
-        for (auto const& [bytes, b] : batches) {
+        for (auto const& [key, b] : batches) {
+            auto const [is_movable, bytes] = key;
             for (auto left = b.count; left != 0; --left)
-                if (!place(bytes, choices[b.choices], out) || b.is_stranded) ++out.stranded;
+                if (!place(bytes, choices[b.choices], out) || !is_movable) ++out.stranded;
             work += b.count * (choices[b.choices].size() + 1);
         }
         return out;

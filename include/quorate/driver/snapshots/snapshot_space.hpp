@@ -94,7 +94,8 @@ public:
         transfer_bytes_ = rest.bytes;
         if (active_at_ + 10 * timeout_ <= now) rest = {};
         bool const is_new = receiving_ == 0;
-        if (!is_new && rest.uncertain != 0 && disk_->room() == 0) has_run_out_ = true;
+        bool const is_loading = !is_new && rest.uncertain != 0 && rest.uncertain == rest.bytes;
+        if (is_loading && disk_->room() == 0) has_run_out_ = true;
         auto const missing =
             is_new ? disk_->missing(charged(rest), rest.kind) : disk_->overrun(charged(rest));
         is_transfer_refused_ = is_new && missing != 0;
@@ -165,7 +166,7 @@ private:
     duration pause_{};
     bool is_save_refused_ = false;
     bool is_transfer_refused_ = false;
-    bool has_run_out_ = false;  ///< of space during a transfer, so its uncertain bytes come here
+    bool has_run_out_ = false;  ///< of space during a load, so uncertain bytes come here
 };
 
 }  // namespace quorate::inline v1::driver

@@ -48,7 +48,7 @@ using hooked_list = boost::intrusive::list<T, boost::intrusive::base_hook<list_h
 inline failure machine_threw(std::string const& when) {
     return {errc::machine_failed, "the program threw an exception while " + when + ": " +
                                       driver::what_was_thrown() +
-                                      "; report this to the service's developers"};
+                                      "; tell the service's operator; another server may succeed"};
 }
 
 enum class request_kind : std::uint8_t { write, read, watch, session_count, time };

@@ -74,7 +74,8 @@ inline emptying_plan plan_emptying(payloads::listed_host const& h) {
     auto const why = why_data_does_not_fit(h.space);
     if (h.space.missing_bytes.value_or(0) != 0)
         return {true, "the data of " + name + " would not fit: " + why +
-                          "; add a host or disk space first"};
+                          (h.space.stranded.value_or(0) != 0 ? "; add a host first"
+                                                             : "; add a host or disk space first")};
     auto text = count_text(h.replicas) + " would be moved from " + name +
                 " to hosts that the autopilot chooses";
     if (!why.empty()) text += "\nWARNING: this would not finish, because " + why;

@@ -101,6 +101,20 @@ BOOST_FIXTURE_TEST_CASE(an_import_waits_for_the_first_measurement, two_replicas)
     BOOST_TEST(!b.reserve_import().must_wait);
 }
 
+BOOST_FIXTURE_TEST_CASE(only_a_load_shows_that_it_uses_this_disk, two_replicas) {
+    for (std::uint64_t const unreceived : {100U, 0U}) {
+        driver::snapshot_space::transfer const whole{1200, copy_kind::temporary, 600};
+        measure(1000);
+        BOOST_TEST(a.reserve_transfer(whole, true, now) == 0U);
+        measure(10);
+        BOOST_TEST(a.reserve_transfer({600 + unreceived, whole.kind, 600}, true, now) != 0U);
+        a.on_transfer_ended();
+        measure(1000);
+        BOOST_TEST(a.reserve_transfer(whole, true, now) == (unreceived == 0 ? 225U : 0U));
+        a.on_transfer_ended();
+    }
+}
+
 BOOST_FIXTURE_TEST_CASE(only_a_few_copies_may_use_the_reserve, two_replicas) {
     measure(310);
     BOOST_TEST(save(a, 150, false).missing == 0U);
