@@ -6,7 +6,6 @@ import argparse
 import json
 import os
 import re
-import signal
 import socket
 from collections.abc import Sequence
 
@@ -96,7 +95,6 @@ def life_of_one_host(trial: Trial) -> None:
             expect(re.search(f"\n{pattern}", metrics), pattern)
         until("/ready", lambda: run("curl", "-s", f"{monitor}/ready") == "ready\n")
         access.write_text(f"bob admin token {'b' * 32}\n")
-        host.send_signal(signal.SIGHUP)
         until("the reload", lambda: write().endswith("401"))
         host.stop()
         expect(manager.recv(1000) == b"STOPPING=1", "the stop")

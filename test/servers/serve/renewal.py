@@ -1,0 +1,93 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""renewal.py PROGRAM...: servers with TLS load changed certificates and access files by themselves.
+
+All servers read one folder, which has the links of a Secret in Kubernetes."""
+import contextlib
+import os
+import pathlib
+import shutil
+import ssl
+import sys
+
+from cluster import ROOT, SERVE, Server, endpoint, run, temporary_folder, until
+
+WARNING = "stay in use"
+ADA, BOB = "a" * 64, "b" * 64
+
+
+def make_secret(name: str, token: str) -> None:
+    run(ROOT / "example/certificates", "all", "tls", "IP:127.0.0.1,URI:quorate://any/1")
+    shutil.copytree("all", name)
+    pathlib.Path(name, "access").write_text(f"user admin token {token}\n")
+
+
+def start(program: str) -> Server:
+    s = Server(program)
+    s.flags = ["--client-tls" if s.kind() is SERVE else "--admin-tls", "tls.crt,tls.key",
+               "--peer-tls", "tls.crt,tls.key,authority.crt", "--access", "access"]
+    s.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    s.tls.load_verify_locations("authority.crt")
+    return s.start("--join")
+
+
+def shows(s: Server, secret: str) -> bool:
+    return ssl.get_server_certificate(endpoint(s.at)) in pathlib.Path(secret, "tls.crt").read_text()
+
+
+def accepts(s: Server, token: str) -> bool:
+    return s.ask("/v1/status", token=token)[0] == 200
+
+
+def links_are_switched(servers: list[Server]) -> None:
+    shutil.copytree("second", "mounted")
+    os.symlink("mounted", "..next")
+    os.rename("..next", "..data")
+    for s in servers:
+        until("the second secret", lambda s=s: shows(s, "second") and accepts(s, BOB))
+        s.await_log("--peer-tls: the new contents are in use")
+        assert not accepts(s, ADA)
+        assert WARNING not in s.output()
+
+
+def half_written_files_are_not_used(servers: list[Server]) -> None:
+    shutil.copy("first/tls.key", "tls.key")
+    pathlib.Path("access").write_text(f"user admin token {ADA[:40]}")
+    for s in servers:
+        until("a warning for each flag", lambda s=s: s.output().count(WARNING) >= 3)
+        assert shows(s, "second") and accepts(s, BOB) and not accepts(s, ADA[:40])
+
+
+def an_empty_access_file_does_not_hold_up_the_certificate(servers: list[Server]) -> None:
+    pathlib.Path("access").write_text("")
+    shutil.copy("first/tls.crt", "tls.crt")
+    for s in servers:
+        until("the certificate that fits the key", lambda s=s: shows(s, "first"))
+        s.await_log("lists no users")
+        assert accepts(s, BOB)
+        s.stop()
+        assert s.output().count(WARNING) == 4
+
+
+def main() -> None:
+    programs = [os.path.abspath(program) for program in sys.argv[1:]]
+    os.chdir(temporary_folder())
+    os.umask(0o077)
+    make_secret("first", ADA)
+    make_secret("second", BOB)
+    os.symlink("first", "..data")
+    for name in "tls.crt", "tls.key", "authority.crt", "access":
+        os.symlink(f"..data/{name}", name)
+    with contextlib.ExitStack() as stack:
+        servers = [stack.enter_context(start(program)) for program in programs]
+        for s in servers:
+            s.await_log("peers at")
+            assert shows(s, "first") and accepts(s, ADA)
+        links_are_switched(servers)
+        half_written_files_are_not_used(servers)
+        an_empty_access_file_does_not_hold_up_the_certificate(servers)
+    print("renewal: ok")
+
+
+main()
