@@ -194,9 +194,14 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(locks 600 "${here}/servers/locks/run" <locks> <locks_elect> <preloaded>)
     quorate_check(witness 600 "${here}/servers/witness/run"
         <quorate_witness> <stock> <stock_client> <quoratectl> <kv>)
+    quorate_check(renewal 300 "${here}/servers/serve/renewal.py"
+        <serve_sample> <kv> <quorate_witness>)
+    quorate_check(unfinished_bodies 300 "${here}/servers/serve/unfinished_bodies.py" <stock>)
     foreach(kind kubernetes compose)
         quorate_check(deployment_${kind} 600 "${here}/servers/deployment/run" ${kind} <stock>
             <quoratectl>)
+        quorate_check(released_${kind} 600 LONG "${here}/servers/deployment/run" --released ${kind}
+            <stock> <quoratectl>)
     endforeach()
     quorate_check(autopilot 600 "${here}/servers/autopilot/run" <stock> <kv> <quorate_witness>
         <quoratectl>)

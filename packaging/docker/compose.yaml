@@ -8,18 +8,17 @@ name: stock
 x-server: &server
   image: stock:1
   pull_policy: never
-  # A service's `command` is appended to these flags.
-  entrypoint:
-    - stock
-    - --id=hostname  # stock-0 is node 1
-    - --dir=/data/stock
-    - --name=stock  # give each cluster on a network its own name
-    - --autopilot
-    - --found=1=stock-0:7479,2=stock-1:7479,3=stock-2:7479,4=stock-3:7479/spare
-    - --peer=0.0.0.0:7479
-    - --client=0.0.0.0:7379
+  # Each flag of the server has such a variable (doc/configuration.md).
+  environment: &settings
+    QUORATE_SERVER_ID: hostname  # stock-0 is node 1
+    QUORATE_SERVER_DIR: /data/stock
+    QUORATE_SERVER_NAME: stock  # give each cluster on a network its own name
+    QUORATE_SERVER_AUTOPILOT: "true"
+    QUORATE_SERVER_FOUND: 1=stock-0:7479,2=stock-1:7479,3=stock-2:7479,4=stock-3:7479/spare
+    QUORATE_SERVER_PEER: 0.0.0.0:7479
+    QUORATE_SERVER_CLIENT: 0.0.0.0:7379
     # No TLS and no tokens: this host and the containers on this network have every right.
-    - --trust-network
+    QUORATE_SERVER_TRUST_NETWORK: "true"
   healthcheck:
     test: [CMD, curl, --silent, --fail-with-body, --noproxy, "*", "http://127.0.0.1:7379/ready"]
     interval: 2s
@@ -53,12 +52,14 @@ services:
     hostname: stock-3
     volumes: ["stock-3:/data"]
     ports: ["127.0.0.1:7382:7379"]
-  # A further spare, which starts only on request. It is not listed, so it needs --advertise.
+  # A further spare, which starts only on request. It is not listed, so it advertises its name.
   stock-4:
     <<: *server
     profiles: [more]
     hostname: stock-4
-    command: ["--advertise=stock-4:7479"]
+    environment:
+      <<: *settings
+      QUORATE_SERVER_ADVERTISE: stock-4:7479
     volumes: ["stock-4:/data"]
     ports: ["127.0.0.1:7383:7379"]
 

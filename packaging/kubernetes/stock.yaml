@@ -4,6 +4,23 @@
 # Three voters and a spare of the example service `stock`, in any namespace (doc/kubernetes.md).
 # packaging/docker/Dockerfile builds the image.
 
+# The settings that all pods share (doc/configuration.md). A pod reads them when it starts.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: stock
+  labels: {app.kubernetes.io/name: stock}
+data:
+  stock.conf: |
+    id = hostname  # stock-0 is node 1
+    dir = /data/stock
+    autopilot = true
+    peer = 0.0.0.0:7479
+    client = 0.0.0.0:7379
+    metrics = 0.0.0.0:7579
+    trust-network = true  # see the NetworkPolicy
+    stop-delay = 3s  # until the service sends no more requests
+---
 # Gives each pod a stable name, such as stock-0.stock-peers.
 apiVersion: v1
 kind: Service
@@ -69,7 +86,7 @@ metadata:
   labels: {app.kubernetes.io/name: stock}
 spec:
   serviceName: stock-peers
-  replicas: 4  # at least the servers in --found; further pods become spares
+  replicas: 4  # at least the servers in QUORATE_SERVER_FOUND; further pods become spares
   podManagementPolicy: Parallel  # no pod is ready alone, so an ordered start would wait forever
   updateStrategy: {type: RollingUpdate}
   selector:
@@ -116,31 +133,28 @@ spec:
             - name: ZONE
               valueFrom:
                 fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}
+            # The settings that contain the names of pods, services or the namespace.
+            - name: QUORATE_SERVER_NAME
+              value: stock.$(NAMESPACE)  # pods of other namespaces may get this pod's IP address
+            - name: QUORATE_SERVER_FOUND
+              value: "1=stock-0.stock-peers:7479,\
+                2=stock-1.stock-peers:7479,\
+                3=stock-2.stock-peers:7479,\
+                4=stock-3.stock-peers:7479/spare"
+            - name: QUORATE_SERVER_ADVERTISE
+              value: $(POD).stock-peers:7479
+            - name: QUORATE_SERVER_ADVERTISE_CLIENT
+              value: $(POD).stock-peers.$(NAMESPACE).svc:7379
+            - name: QUORATE_SERVER_HOST
+              value: "stock,\
+                stock.$(NAMESPACE),\
+                stock.$(NAMESPACE).svc,\
+                stock.$(NAMESPACE).svc.cluster.local,\
+                $(POD).stock-peers.$(NAMESPACE),\
+                $(POD).stock-peers.$(NAMESPACE).svc.cluster.local"
           # The shell only omits an empty zone, which the server would refuse.
           command: [sh, -c, 'exec stock ${ZONE:+"--zone=$ZONE"} "$@"', sh]
-          args:
-            - --id=hostname  # stock-0 is node 1
-            - --dir=/data/stock
-            - --name=stock.$(NAMESPACE)  # pods of other namespaces may get this pod's IP address
-            - --autopilot
-            - "--found=\
-              1=stock-0.stock-peers:7479,\
-              2=stock-1.stock-peers:7479,\
-              3=stock-2.stock-peers:7479,\
-              4=stock-3.stock-peers:7479/spare"
-            - --peer=0.0.0.0:7479
-            - --advertise=$(POD).stock-peers:7479
-            - --client=0.0.0.0:7379
-            - --advertise-client=$(POD).stock-peers.$(NAMESPACE).svc:7379
-            - --metrics=0.0.0.0:7579
-            - --trust-network  # see the NetworkPolicy
-            - --host=stock
-            - --host=stock.$(NAMESPACE)
-            - --host=stock.$(NAMESPACE).svc
-            - --host=stock.$(NAMESPACE).svc.cluster.local
-            - --host=$(POD).stock-peers.$(NAMESPACE)
-            - --host=$(POD).stock-peers.$(NAMESPACE).svc.cluster.local
-            - --stop-delay=3000  # until the service sends no more requests
+          args: [--config=/etc/stock/stock.conf]
           ports:
             - {name: client, containerPort: 7379}
             - {name: peer, containerPort: 7479}
@@ -171,6 +185,10 @@ spec:
             capabilities: {drop: [ALL]}
           volumeMounts:
             - {name: data, mountPath: /data}
+            - {name: settings, mountPath: /etc/stock, readOnly: true}
+      volumes:
+        - name: settings
+          configMap: {name: stock}
   volumeClaimTemplates:
     - metadata:
         name: data

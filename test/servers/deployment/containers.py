@@ -55,6 +55,12 @@ class Engine:
         run("ip", "-batch", "-", lines="link add switch address 02:00:00:00:00:01 type bridge\n"
             "address add 10.83.0.1/24 dev switch\nlink set switch up\n")
 
+    def install(self, path: str, text: str) -> None:
+        """A file that all containers see."""
+        file = self.root / path.lstrip("/")
+        file.parent.mkdir(parents=True, exist_ok=True)
+        file.write_text(text)
+
     def resolve(self, names: Sequence[str], address: str) -> None:
         """With an empty address, the names no longer resolve."""
         self.names |= dict.fromkeys(names, address)

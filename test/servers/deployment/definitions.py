@@ -2,6 +2,7 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """What Kubernetes and Compose would make of the files in packaging/."""
 import dataclasses
+import os
 import pathlib
 import re
 import shlex
@@ -9,7 +10,8 @@ from typing import Any
 
 import yaml
 
-ROOT = pathlib.Path(__file__).resolve().parents[3]
+TREE = "QUORATE_DEPLOYMENT_TREE"  # this variable names another folder that has packaging/
+ROOT = pathlib.Path(os.environ.get(TREE, pathlib.Path(__file__).resolve().parents[3]))
 DOCKERFILE = ROOT / "packaging/docker/Dockerfile"
 COMPOSE = ROOT / "packaging/docker/compose.yaml"
 MANIFEST = ROOT / "packaging/kubernetes/stock.yaml"
@@ -51,6 +53,7 @@ class Compose:
     def __init__(self) -> None:
         self.services = yaml.safe_load(COMPOSE.read_text())["services"]
         assert "$" not in str(self.services), "this test expands no variables of Compose"
+        self.mounted: dict[str, str] = {}
         self.replicas = sum("profiles" not in each for each in self.services.values())
 
     def define(self, number: int) -> Definition:
@@ -64,10 +67,12 @@ class Compose:
         assert owner, f"the image lacks {path}"
         kind, *check = service["healthcheck"]["test"]
         assert kind == "CMD"
+        of_image = yaml.safe_load(" ".join(*instructions("ENTRYPOINT")))
         return Definition(
             hostname=service["hostname"], names=[name],
-            command=service["entrypoint"] + service.get("command", []),
-            environment=image_environment(), user=instructions("USER")[-1][0],
+            command=service.get("entrypoint", of_image) + service.get("command", []),
+            environment=image_environment() | service.get("environment", {}),
+            user=instructions("USER")[-1][0],
             volume_path=path, volume_owner=(int(owner[1]), int(owner[2]), 0o755),
             is_read_only=service["read_only"],
             grace_seconds=int(service["stop_grace_period"].removesuffix("s")),
@@ -82,7 +87,7 @@ class Kubernetes:
     zones = "zone-a", "zone-a", "zone-b", "zone-c", ""
 
     def __init__(self) -> None:
-        objects = {(each["kind"], each["metadata"]["name"]): each["spec"]
+        objects = {(each["kind"], each["metadata"]["name"]): each.get("spec") or each["data"]
                    for each in yaml.safe_load_all(MANIFEST.read_text())}
         stateful_set = objects["StatefulSet", "stock"]
         self.replicas, self.subdomain = stateful_set["replicas"], stateful_set["serviceName"]
@@ -92,6 +97,10 @@ class Kubernetes:
         peers, clients = objects["Service", self.subdomain], objects["Service", "stock"]
         self.client_host = f"stock.{self.namespace}.svc"
         self.client_port = self.ports[clients["ports"][0]["targetPort"]]
+        folders = {each["name"]: each["mountPath"] for each in self.container["volumeMounts"]}
+        self.mounted = {f"{folders[volume['name']]}/{name}": text
+                        for volume in self.pod.get("volumes", [])
+                        for name, text in objects["ConfigMap", volume["configMap"]["name"]].items()}
 
         # The test relies on these settings, and does not imitate other values.
         assert stateful_set["podManagementPolicy"] == "Parallel"
@@ -117,10 +126,14 @@ class Kubernetes:
         name = f"stock-{number}"
         fields = {"metadata.name": name, "metadata.namespace": self.namespace,
                   "metadata.labels['topology.kubernetes.io/zone']": self.zones[number]}
-        variables = {each["name"]: fields[each["valueFrom"]["fieldRef"]["fieldPath"]]
-                     for each in self.container["env"]}
-        command = [re.sub(r"\$\((\w+)\)", lambda match: variables[match[1]], argument)
-                   for argument in self.container["command"] + self.container["args"]]
+        variables: dict[str, str] = {}
+
+        def expand(text: str) -> str:
+            return re.sub(r"\$\((\w+)\)", lambda match: variables[match[1]], text)
+        for each in self.container["env"]:  # a value can refer only to earlier variables
+            variables[each["name"]] = (expand(each["value"]) if "value" in each else
+                                       fields[each["valueFrom"]["fieldRef"]["fieldPath"]])
+        command = [expand(word) for word in self.container["command"] + self.container["args"]]
         short = f"{name}.{self.subdomain}"  # a pod's DNS search list completes these names
         security = self.pod["securityContext"]
         return Definition(

@@ -34,7 +34,7 @@ from .cluster import IDS, Cluster
 from .faults import (LoopDisk, SmallDisk, blocked_port, can_cut_power, crash_loop, cut_power,
                      isolate, paused)
 from .load import Load, stock_load
-from .manual import ROOT, blocks_of, run_page, run_script, with_reserved_ports
+from .manual import ROOT, blocks_of, released_tree, run_page, run_script, with_reserved_ports
 from .ports import endpoint, is_listening, reserve_address, reserve_port
 from .processes import Process, execute, run, spawn, temporary_folder
 from .programs import HOST, KV, LIVE_COUNTER, SERVE, SHARD_SERVER, WITNESS, Program
@@ -46,6 +46,6 @@ __all__ = [
     "WITNESS", "Answer", "Client", "Cluster", "Json", "Load", "LoopDisk", "Process", "Program",
     "Redis", "Relay", "Server", "SmallDisk", "Stream", "ask", "blocked_port", "blocks_of",
     "can_cut_power", "crash_loop", "cut_power", "endpoint", "execute", "expect", "is_listening",
-    "isolate", "paused", "reserve_address", "reserve_port", "run", "run_page", "run_script",
-    "run_unittests", "skip", "skip_all", "spawn", "stock_load", "temporary_folder", "until",
-    "with_reserved_ports", "write_access_file"]
+    "isolate", "paused", "released_tree", "reserve_address", "reserve_port", "run", "run_page",
+    "run_script", "run_unittests", "skip", "skip_all", "spawn", "stock_load", "temporary_folder",
+    "until", "with_reserved_ports", "write_access_file"]

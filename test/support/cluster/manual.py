@@ -10,9 +10,20 @@ from collections.abc import Iterable, Mapping
 
 from .checks import PATIENCE
 from .ports import reserve_port
-from .processes import Scope
+from .processes import Scope, temporary_folder
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
+
+
+def released_tree(release: str, *paths: str) -> pathlib.Path:
+    """A temporary copy of these paths of a release, or of all. Exits with 77 without a history."""
+    tree = temporary_folder()
+    extract = ('set -o pipefail && . test/released/history.sh && need_history "$2" && '
+               'git archive "${@:2}" | tar -xC "$1"')
+    if status := subprocess.call(["bash", "-c", extract, "release", tree, release, *paths],
+                                 cwd=ROOT):
+        raise SystemExit(status)
+    return tree
 
 
 def blocks_of(page: str | pathlib.Path, test: str = "") -> list[str]:
