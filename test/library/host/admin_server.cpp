@@ -134,7 +134,7 @@ BOOST_FIXTURE_TEST_CASE(it_answers_before_the_host_opens_and_closes_when_it_stop
         BOOST_TEST(is(get(1, at_group(7, route)), 404, R"("error":"wrong_group")"));
     for (auto const* route : {"destroy", "drop", "backups", "leader"})
         BOOST_TEST(is(post(1, at_group(7, route)), 404, R"("error":"wrong_group")"));
-    BOOST_TEST(is(get(1, "/v1/members"), 404, "/v1/groups/ID/"));
+    BOOST_TEST(is(get(1, "/v1/members"), 404, "/v1/groups/{group}/"));
     BOOST_TEST(is(get(1, "/v1/groups?limit=0"), 400, "'limit'"));
     create_group(7, {1});
     auto const scrape = get(1, "/metrics");

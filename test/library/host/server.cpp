@@ -127,7 +127,7 @@ BOOST_FIXTURE_TEST_CASE(each_group_has_its_own_state_and_sessions_over_http, ser
         BOOST_TEST((r.status == 404 && r.has("wrong_group") && r.has("rejected")), r.body);
     }
     auto const bare = http_test::ask(address(1), "POST", "/v1/queries/total");
-    BOOST_TEST((bare.status == 404 && bare.has("/v1/groups/ID/")), bare.body);
+    BOOST_TEST((bare.status == 404 && bare.has("/v1/groups/{group}/")), bare.body);
     BOOST_TEST(post(1, 7, "queries/none").has("/v1/groups/7/queries/total"));
     BOOST_TEST(http_test::ask(address(1), "GET", "/v1/openapi.json")
                    .has("/v1/groups/{group}/commands/add"));

@@ -497,7 +497,7 @@ BOOST_FIXTURE_TEST_CASE(clients_read_a_time_that_runs_on_after_the_last_stamp, t
     BOOST_CHECK(granted + 20ms < now);
     BOOST_CHECK(now.time_since_epoch() <= std::chrono::steady_clock::now() - began);
     BOOST_TEST(ask(address, "GET", "/v1/time?within=5").status == 400);
-    BOOST_TEST(ask(address, "GET", "/v1/times").has("/v1/time, "));
+    BOOST_TEST(ask(address, "GET", "/v1/times").has(", time, "));
     stream_caller c{address, "", "", frame(0, hello_of(interface_of<leases>))};
     BOOST_TEST((c.call(frame(1, watch_message{})).error == errc::request_invalid));
 }
