@@ -35,8 +35,7 @@ inline flag_table flags_of(server_options& o) {
     t.add("--users", "FILE",
           "requires clients to log in (AUTH) as one of the users in FILE. kv_ctl user prints a "
           "line for the file, which is read again when it changes. Without it, anybody who can "
-          "reach the port "
-          "has every right",
+          "reach the port has every right",
           text_into(o.users));
     add_tls_flags(t, o);
     add_admin_port_flags(t, o);

@@ -60,9 +60,8 @@ inline service::flag_table flags_of(options& o) {
 inline std::string usage(service::flag_table const& flags) {
     return "quorate_witness: a witness for any cluster with a built-in quorum type\n\n"
            "Example: the third member of a cluster with an autopilot\n"
-           "    quorate_witness --id 3 --dir data --autopilot --peer-tls node.crt,node.key,ca.crt "
-           "\\\n"
-           "      --found 1=10.0.0.1:7479,2=10.0.0.2:7479,3=10.0.0.3:7479/witness\n"
+           "    quorate_witness --id 3 --dir data --peer-tls node.crt,node.key,ca.crt \\\n"
+           "      --autopilot --found 1=10.0.0.1:7479,2=10.0.0.2:7479,3=10.0.0.3:7479/witness\n"
            "Without an autopilot, give --peer ADDR --join in place of --autopilot and "
            "--found.\n\n" +
            flags.help() +

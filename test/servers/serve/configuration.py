@@ -45,6 +45,7 @@ def checks_without_starting(s: Server) -> None:
     assert done.returncode == 0 and s.token not in done.stdout, done
     assert re.search(r"dir = data +# ../cluster.conf, line 1\n", done.stdout), done
     assert re.search(r"dead-after = 2s +# QUORATE_SERVER_DEAD_AFTER\n", done.stdout), done
+    assert re.search(rf"peer = {s.peer} +# default\n", done.stdout), done
     for flag in "--access=missing", "--peer-tls=node.crt,missing,ca.crt":
         done = s.run("--check-config", flag)
         assert done.returncode == 2 and "missing" in done.stderr, done

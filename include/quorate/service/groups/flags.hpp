@@ -48,20 +48,17 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
     add_placement_flags(
         t, f.process,
         {.autopilot = "may be omitted: the autopilot runs whenever the hosts have a catalog, from "
-                      "--found or "
-                      "from quoratectl catalog adopt",
+                      "--found or from quoratectl catalog adopt",
          .zone = "where this host runs, such as a data center or a rack. The autopilot spreads "
-                 "each group "
-                 "over the zones",
+                 "each group over the zones",
          .stable_after =
              "how long a host must respond before replicas move to it. It must be longer than "
              "--election-timeout; default: 10s, or three election timeouts if that is longer",
          .dead_after =
              "how long a host must fail before its replicas are made elsewhere. Choose more than a "
              "restart takes; default: 5m, or --stable-after if that is longer",
-         .remove_after =
-             "how long a host without replicas must be silent before it counts as gone; at least "
-             "--dead-after. Default 0: never"});
+         .remove_after = "how long a host without replicas must be silent before it counts as "
+                         "gone; at least --dead-after. Default 0: never"});
     t.add("--name", "NAME",
           "the name of the cluster of hosts, which must be the same on all, and which --dir keeps "
           "for life; default: " +
@@ -76,10 +73,9 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
         "restores a directory from quoratectl backup into --dir, which must be new or empty. With "
         "--found, each listed server restores its own share of the groups, and exits. Otherwise "
         "this host restores all of them, and then serves them");
-    add_replay_flags(
-        t, f.process, "BACKUP",
-        "writes the one group of --groups to a new backup, without the commands that stop it, and "
-        "exits (doc/repair.md)");
+    add_replay_flags(t, f.process, "BACKUP",
+                     "writes the one group of --groups to a new backup, without the commands that "
+                     "stop it, and exits (doc/repair.md)");
     t.add("--groups", "LIST",
           "the groups to --restore, --salvage or --rehearse, such as 7,41-45. Do not restore a "
           "group that still runs",
@@ -97,8 +93,8 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
           "recovers; may be repeated",
           groups_into(f.except), flag_kind::action);
     t.add("--recover", "",
-          "with --lost, also makes this host the only member of those groups. Committed writes "
-          "may be lost; read doc/groups.md first",
+          "with --lost, also makes this host the only member of those groups. Committed writes may "
+          "be lost; read doc/groups.md first",
           assign_to(f.recovers, true), flag_kind::action);
 }
 
@@ -108,13 +104,12 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
     auto& o = f.process;
     auto t = flag_headings::table();
     add_identity_flags(t, o);
-    t.add(
-        "--found", "LIST",
-        "the first hosts and their peer addresses: 1=10.0.0.1:7479,2=... They create a catalog, "
-        "whose autopilot places and repairs all groups (doc/groups.md). Give the same list to all "
-        "hosts at every start, also to those that are not in it. Append /witness to the address of "
-        "a witness",
-        first_members_into(o));
+    t.add("--found", "LIST",
+          "the first hosts and their peer addresses: 1=10.0.0.1:7479,2=... They create a catalog, "
+          "whose autopilot places and repairs all groups (doc/groups.md). Give the same list to "
+          "all hosts at every start, also to those that are not in it. Append /witness to the "
+          "address of a witness",
+          first_members_into(o));
     t.add("--create", "LIST",
           "with --found, the groups that a new catalog creates once, such as 1-64",
           [&f](std::string const& name, std::string const& value) {
@@ -123,9 +118,8 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
               return set ? "" : name + ": give groups of 1 or more, in a list such as 1-64";
           });
     add_peer_flags(t, o,
-                   "the address to listen on for other hosts; default: this host's address "
-                   "in --found, or "
-                   "127.0.0.1:7479");
+                   "the address to listen on for other hosts; default: this host's address in "
+                   "--found, or 127.0.0.1:7479");
     t.add("--listen", "ADDR", "another name for --client", text_into(o.client)).choice = "--client";
     add_client_flags(t, o, names);
     add_witness_flag(t, o);
@@ -133,9 +127,8 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
     add_service_flags(t, o, has_tls);
     add_voter_flags(t, o);
     add_leader_flags(t, o,
-                     "how long a request waits for its group's leader before it is "
-                     "rejected; default: 5s, or "
-                     "twice --election-timeout if that is longer");
+                     "how long a request waits for its group's leader before it is rejected; "
+                     "default: 5s, or twice --election-timeout if that is longer");
     add_offline_host_flags(t, f);
     t.group(flag_headings::groups);
     add_count_flag(t, "--machine-threads",
@@ -162,12 +155,10 @@ inline bool is_listed(process_options const& o) {
     if (salvages && (restores || !f.lost.empty() || f.groups.size() != 1))
         return "--salvage needs --groups with one group, and neither --restore nor --lost";
     if (o.rehearse && (restores || salvages || !f.lost.empty()))
-        return "--rehearse reads the data that --dir has: give it without --restore, "
-               "--salvage and "
+        return "--rehearse reads the data that --dir has: give it without --restore, --salvage and "
                "--lost";
     if (restores && o.id && !o.members.empty() && !is_listed(o) && f.groups.empty())
-        return "--restore: --found does not list this host, so it has no share of the "
-               "backup: "
+        return "--restore: --found does not list this host, so it has no share of the backup: "
                "start it without --restore, or name lost groups with --groups";
     return "";
 }
@@ -182,8 +173,7 @@ inline bool is_listed(process_options const& o) {
     if (o.mode == start_mode::restore && o.backup.empty()) return "--restore needs a value";
     if (auto error = refuse_offline_host_flags(f); !error.empty()) return error;
     if (std::ranges::any_of(o.members, &first_member::spare))
-        return "--found: hosts have no spares, because each gets a share of the replicas: "
-               "remove "
+        return "--found: hosts have no spares, because each gets a share of the replicas: remove "
                "/spare";
     if (f.catalog.first_groups.count() != 0 && o.members.empty())
         return "--create needs --found; without it, use quoratectl create";
@@ -210,8 +200,7 @@ inline bool is_listed(process_options const& o) {
     std::string own_defaults = defaults.empty() ? "" : "\nThis program changes these defaults:\n";
     for (auto const& argument : defaults) own_defaults += codecs::concat({"  ", argument, "\n"});
     auto const* const replacement =
-        "To replace a host, start a new one with --id 4 --peer 10.0.0.4:7479 and its own "
-        "--client.\n"
+        "To replace a host, start another with --id 4 --peer 10.0.0.4:7479 and its own --client.\n"
         "It takes over after --dead-after. Without --found, a host has no catalog.\n"
         "Where a flag speaks of a node, it means a host.\n\n";
     auto const* const exit_codes =

@@ -80,13 +80,17 @@ void add_host_limit_flags(flag_table& t, host_options<Policies>& o) {
     add_group_limit_flags(t, o.node);
 }
 
+/// The largest entry that the other limits allow.
+template <class Policies>
+std::uint64_t entry_ceiling_of(host_options<Policies> const& o) {
+    return std::min({host_entry_bytes_max, o.group_log_bytes_max, o.node.proposal_bytes_max});
+}
+
 /// Raises the limits that others need, and warns of those that have no effect.
 template <class Policies>
 void fit_host_limits(server_settings& s, host_options<Policies>& o, server_limits& of_port,
                      bool is_durable) {
-    fit_request_limits(
-        s, of_port, o.node.entry_bytes_max,
-        std::min({host_entry_bytes_max, o.group_log_bytes_max, o.node.proposal_bytes_max}));
+    fit_request_limits(s, of_port, o.node.entry_bytes_max, service::entry_ceiling_of(o));
     if (o.group_log_bytes_max / 4 < o.node.snapshot_log_bytes)
         s.warn_if_given("--group-snapshot-log", "has no effect above a quarter of --max-group-log");
     if (!is_durable)

@@ -80,6 +80,10 @@ public:
         auto const& o = flags_.process;
         auto of_catalog = flags_.catalog;
         if (program_.configure) program_.configure(of_host, of_catalog, of_port);
+        auto const warning =
+            settle_entry_size(of_host.node.entry_bytes_max, limits_.node.entry_bytes_max,
+                              group_options{}.entry_bytes_max, service::entry_ceiling_of(of_host));
+        if (!warning.empty()) process_.log().warn(warning);
         if (auto error = refuse_open_peer_port(o, of_host.transport.listen, serves_tls<Policies>);
             !error.empty()) {
             if (!program_.tolerates_open_peer_port || o.autopilot || !o.access.empty())

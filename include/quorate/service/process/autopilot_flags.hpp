@@ -68,14 +68,11 @@ struct placement_help {
 [[gnu::cold]] inline void add_autopilot_flags(flag_table& t, process_options& o) {
     add_placement_flags(
         t, o,
-        {.autopilot =
-             "lets the cluster readmit members that lost their disks, give the places of dead "
-             "voters "
-             "to spares, and admit new servers as spares (doc/autopilot.md). Give it to all "
-             "servers. "
-             "With --found, all servers use the same list at every start, also those that are not "
-             "in "
-             "it. A peer port that other hosts can reach requires --peer-tls or --trust-network",
+        {.autopilot = "lets the cluster readmit members that lost their disks, give the places of "
+                      "dead voters to spares, and admit new servers as spares (doc/autopilot.md). "
+                      "Give it to all servers. With --found, all servers use the same list at "
+                      "every start, also those that are not in it. A peer port that other hosts "
+                      "can reach requires --peer-tls or --trust-network",
          .zone =
              "the zone in which this server runs, such as a data center or a rack. The cluster "
              "stores it when this server becomes a member, and the autopilot stores later changes",
@@ -86,9 +83,8 @@ struct placement_help {
          .dead_after =
              "how long a voter must fail before the autopilot gives its place to a spare. Choose "
              "more than a restart takes; default: 5m, or --stable-after if that is longer",
-         .remove_after =
-             "how long a spare must be silent before the autopilot removes it; at least "
-             "--dead-after. Default 0: never"});
+         .remove_after = "how long a spare must be silent before the autopilot removes it; at "
+                         "least --dead-after. Default 0: never"});
     t.add("--max-members", "N",
           "the autopilot admits no server while the cluster has N members; default " +
               std::to_string(autopilot_options{}.members_max),

@@ -11,8 +11,10 @@
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/units.hpp>
 #include <quorate/service/text/words.hpp>
+#include <quorate/types.hpp>
 #include <string>
 #include <type_traits>
+#include <vector>
 
 /// The flags that a program adds to those of the library.
 namespace quorate::inline v1::service {
@@ -84,6 +86,28 @@ template <class Number>
 flag_reader size_into(Number& out, std::uint64_t least, std::uint64_t most,
                       std::uint64_t unit = 1) {
     return service::amount_into(out, {dimension::bytes, least, most, unit, unit});
+}
+/// Stores the value as it is.
+inline flag_reader value_into(std::string& out) {
+    return [&out](std::string const&, std::string const& value) {
+        out = value;
+        return std::string{};
+    };
+}
+/// Stores a decimal from 0 to 2^63 - 1.
+inline flag_reader large_number_into(std::uint64_t& out) { return bounded_into(out, 0, INT64_MAX); }
+/// Appends the log indexes of a list such as "12,15".
+inline flag_reader indexes_into(std::vector<log_index>& out) {
+    return [&out](std::string const& name, std::string const& value) {
+        for (auto const part : split_list(value)) {
+            auto const number = parse_integer(part);
+            if (!number || *number < 1)
+                return codecs::concat({name, ": ", in_quotes(part),
+                                       " is not a log index; give a list such as 12,15"});
+            out.push_back({static_cast<std::uint64_t>(*number)});
+        }
+        return std::string{};
+    };
 }
 /// For a flag without a value: stores `to`.
 template <class T>

@@ -5,12 +5,10 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/service/process/flag.hpp>
 #include <quorate/service/text/nearest_name.hpp>
 #include <quorate/service/text/words.hpp>
-#include <quorate/types.hpp>
 #include <quorate/version.hpp>
 #include <span>
 #include <string>
@@ -23,29 +21,6 @@
 
 /// A command line as a table of flags, from which its parser and its help follow. Pure.
 namespace quorate::inline v1::service {
-
-/// Stores the value as it is.
-inline flag_reader value_into(std::string& out) {
-    return [&out](std::string const&, std::string const& value) {
-        out = value;
-        return std::string{};
-    };
-}
-/// Stores a decimal from 0 to 2^63 - 1.
-inline flag_reader large_number_into(std::uint64_t& out) { return bounded_into(out, 0, INT64_MAX); }
-/// Appends the log indexes of a list such as "12,15".
-inline flag_reader indexes_into(std::vector<log_index>& out) {
-    return [&out](std::string const& name, std::string const& value) {
-        for (auto const part : split_list(value)) {
-            auto const number = parse_integer(part);
-            if (!number || *number < 1)
-                return codecs::concat({name, ": ", in_quotes(part),
-                                       " is not a log index; give a list such as 12,15"});
-            out.push_back({static_cast<std::uint64_t>(*number)});
-        }
-        return std::string{};
-    };
-}
 
 /// What `--version` prints for a program that is released with quorate.
 inline std::string version_line(std::string_view program) {
@@ -79,6 +54,7 @@ struct flag_row : flag {
     /// the switch that one of them names in `combines_with` is on; see `server_settings`.
     std::string_view choice{};
     std::string_view combines_with{};
+    std::string usual{};  ///< the default, if it is a constant
 };
 
 /// The flags of a program, in the order of its help.

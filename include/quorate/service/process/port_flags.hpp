@@ -25,7 +25,7 @@ namespace quorate::inline v1::service {
 [[gnu::cold]] inline void add_with_default(flag_table& t, char const* name, char const* value,
                                            char const* help, std::string const& usual,
                                            flag_reader read) {
-    t.add(name, value, codecs::concat({help, "; default ", usual}), std::move(read));
+    t.add(name, value, codecs::concat({help, "; default ", usual}), std::move(read)).usual = usual;
 }
 
 // These add a flag whose help ends with the present value of `out` as the default.
@@ -66,11 +66,10 @@ template <class Time>
     add_time_flag(t, "--header-timeout",
                   "how long a client may take to send an HTTP request's headers", limits.head_time,
                   100);
-    add_time_flag(
-        t, "--idle-timeout",
-        "closes a connection to the HTTP port that is idle or stalled for this long. Keep it above "
-        "the time for which a proxy keeps idle connections",
-        limits.idle_time, 100);
+    add_time_flag(t, "--idle-timeout",
+                  "closes a connection to the HTTP port that is idle or stalled for this long. "
+                  "Keep it above the time for which a proxy keeps idle connections",
+                  limits.idle_time, 100);
 }
 
 /// The limits of a state machine's commands, queries and watches.
@@ -79,11 +78,11 @@ template <class Time>
     add_size_flag(t, "--max-body",
                   "the maximum size of a request's JSON body, or of a C++ client's query",
                   limits.body_bytes_max, 1024, INT32_MAX);
-    add_size_flag(
-        t, "--max-command",
-        "the maximum size of a C++ client's encoded command. If given, it raises --max-body and "
-        "the other limits that such a command needs. Use the same value on all servers",
-        limits.command_bytes_max, 1024, INT32_MAX);
+    add_size_flag(t, "--max-command",
+                  "the maximum size of a C++ client's encoded command. A larger value than the log "
+                  "takes raises that limit, and --max-body, but not --max-json-tokens. Use the "
+                  "same value on all servers",
+                  limits.command_bytes_max, 1024, INT32_MAX);
     add_count_flag(t, "--max-json-tokens",
                    "the maximum number of values, keys and brackets in a JSON body",
                    limits.json_tokens_max, 16);
@@ -119,8 +118,8 @@ void add_http_flags(flag_table& t, Options& o) {
     t.group(flag_headings::security);
     t.add(
         "--allow-origin", "ORIGIN",
-        "lets web pages of this origin, such as https://shop.example, send commands and "
-        "queries; may be repeated",
+        "lets web pages of this origin, such as https://shop.example, send commands and queries; "
+        "may be repeated",
         [&o](std::string const& name, std::string const& value) {
             auto const bad = refuse_origin(o.origins.emplace_back(value));
             return bad.empty() ? bad : name + ": " + bad;
@@ -137,8 +136,8 @@ void add_http_flags(flag_table& t, Options& o) {
                   "load balancers stop sending requests (doc/proxies.md)",
                   o.delay, 0);
     add_time_flag(t, "--stop-timeout",
-                  "after --stop-delay, rejects new requests, and waits up to TIME for the "
-                  "accepted ones. A second signal ends both waits",
+                  "after --stop-delay, rejects new requests, and waits up to TIME for the accepted "
+                  "ones. A second signal ends both waits",
                   o.timeout, 0);
 }
 

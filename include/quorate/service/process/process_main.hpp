@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_PROCESS_PROCESS_MAIN_HPP
 
 #include <algorithm>
+#include <cstdint>
 #include <cstdio>
 #include <exception>
 #include <filesystem>
@@ -65,7 +66,7 @@ struct server_program {
     program_names names;
     std::string help;  ///< the whole text of `--help`
     /// Reads the arguments into the options, and completes them. Returns one line that says what is
-    /// wrong, or an empty string. Unused if there are `settings`.
+    /// wrong, or an empty string. For programs without `settings`, such as `kv` of release 0.2.
     std::function<std::string(std::vector<std::string> const&)> parse{};
     backups::state_versions versions;  ///< of the state machine, for `--restore`
     /// Runs the server, and returns the exit code. The log lives until this returns.
@@ -88,6 +89,23 @@ inline std::string service_version_line(std::string_view program, std::string_vi
                            QUORATE_VERSION_STRING, ")\n"});
 }
 
+/// Adds the limits, addresses and times that were not given to the report of `--check-config`.
+[[gnu::cold]] inline void note_defaults(server_settings& s, process_options const& o) {
+    for (auto const& f : s.flags().rows()) s.note_default(f.name, f.usual);
+    s.note_default("--peer", o.peer);
+    s.note_default("--advertise", o.advertise);
+    if (!s.is_given("--listen")) s.note_default("--client", o.client);
+    s.note_default("--snapshot-log", codecs::concat({o.snapshot_log, "M"}));
+    s.note_default("--disk-reserve", codecs::concat({o.disk_reserve, "M"}));
+    for (auto const& [name, ms] : {std::pair{"--stable-after", o.stable_after.count()},
+                                   {"--dead-after", o.dead_after.count()},
+                                   {"--heartbeat", o.heartbeat},
+                                   {"--election-wait", o.election_wait}})
+        if (ms != 0)
+            s.note_default(name, amount_text(static_cast<std::uint64_t>(ms) * 1'000'000,
+                                             dimension::nanoseconds));
+}
+
 /// Returns one line that says what is wrong, or an empty string. Sets `output` if the program must
 /// print that instead of running.
 [[gnu::cold]] inline std::string read_options(std::vector<std::string> const& arguments,
@@ -106,8 +124,10 @@ inline std::string service_version_line(std::string_view program, std::string_vi
     if (!error.empty() || !s) return error;
     warn_of_idle_flags(*s, o);
     if (!s->wants_check) return "";
-    output = s->report() + "# The settings are valid. All others have the defaults of --help.\n";
-    return s->with_sources(program.check());
+    error = s->with_sources(program.check());
+    note_defaults(*s, o);
+    output = s->report() + "# The settings are valid.\n";
+    return error;
 }
 
 /// The `main` of a program that cannot restore or recover. It takes over the signals and standard

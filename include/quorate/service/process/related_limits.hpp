@@ -27,7 +27,7 @@ template <class Size>
                                std::uint64_t needed, char const* cause) {
     if (needed <= limit || !may_raise(s, name, cause)) return;
     limit = static_cast<Size>(needed);
-    if (s.flags().has(name)) s.note_raised(name, amount_text(needed, dimension::bytes), cause);
+    s.note(name, amount_text(needed, dimension::bytes), codecs::concat({"raised by ", cause}));
 }
 
 /// Raises the port's limits and `entry_bytes`, the latter up to `entry_ceiling`, so that requests
@@ -37,22 +37,23 @@ template <class Size>
                                              std::uint64_t entry_ceiling) {
     constexpr std::uint64_t envelope = 4096;  // for the session, the caller and the time
     auto const if_set = [&s](char const* name, std::uint64_t bytes) {
-        bool const is_set = s.source_of(name) != setting_source::none;
-        return is_set && s.flags().find(name)->group != flag_headings::own ? bytes : 0;
+        return s.source_of(name) == setting_source::none ? 0 : bytes;
     };
     auto const command = std::min(if_set("--max-command", l.command_bytes_max), entry_ceiling);
     auto const body = if_set("--max-body", l.body_bytes_max);
     auto const* const cause = command < body ? "--max-body" : "--max-command";
-    auto const largest = std::max(command, body);
+    auto const largest = std::min(std::max(command, body), entry_ceiling);
     raise_limit(s, "--max-command", l.command_bytes_max, entry_bytes, "--max-entry");
-    raise_limit(s, "--max-body", l.body_bytes_max, command, "--max-command");
+    // A value that the log takes anyway is meant as a restriction, and must not loosen another.
+    if (entry_bytes < command)
+        raise_limit(s, "--max-body", l.body_bytes_max, command, "--max-command");
     raise_limit(s, "--max-entry", entry_bytes, std::min(largest + envelope, entry_ceiling), cause);
     raise_limit(s, "--max-json-memory", l.json_value_bytes_max, 2 * largest, cause);
     raise_limit(s, "--max-client-memory", l.memory_bytes_max, 2 * largest, cause);
 
     auto const of_log = codecs::concat({"exceeds the largest log entry, so commands above ",
                                         amount_text(entry_bytes, dimension::bytes), " are rejected",
-                                        s.flags().has("--max-entry") ? "; see --max-entry" : ""});
+                                        s.is_standard("--max-entry") ? "; see --max-entry" : ""});
     if (entry_bytes < l.command_bytes_max) s.warn_if_given("--max-command", of_log);
     if (entry_bytes < body) s.warn_if_given("--max-body", of_log);
     if (l.memory_bytes_max < largest)
@@ -64,11 +65,24 @@ template <class Size>
 [[gnu::cold]] inline void warn_of_idle_flags(server_settings& s, process_options const& o) {
     if (!o.access.empty() && !o.hosts.empty())
         s.warn_if_given("--host", "has no effect with --access, which allows every host name");
-    if (s.flags().has("--request-timeout") && o.limits.request_time.count() < o.election_wait)
+    if (s.is_standard("--request-timeout") && o.limits.request_time.count() < o.election_wait)
         s.warn_if_given("--election-wait", "is cut short by --request-timeout");
     if (o.witness)
         for (auto const* const name : {"--max-command", "--max-watches"})
             s.warn_if_given(name, "has no effect on a witness, which serves no clients");
+}
+
+/// Call it after a program's `configure`, before which `entry_bytes` was `wanted`. Lowers a size
+/// that flags have raised to the `ceiling` of the program's other limits. Returns a warning if the
+/// flags' size does not count, or an empty string.
+[[gnu::cold]] inline std::string settle_entry_size(std::uint64_t& entry_bytes, std::uint64_t wanted,
+                                                   std::uint64_t usual, std::uint64_t ceiling) {
+    if (wanted <= usual) return "";
+    if (entry_bytes == wanted) entry_bytes = std::min(wanted, ceiling);
+    if (wanted <= entry_bytes) return "";
+    return codecs::concat({"this program rejects commands above ",
+                           amount_text(entry_bytes, dimension::bytes),
+                           ", although the flags allow more"});
 }
 
 /// The warning for limits that flags have changed and a program's `configure` has then replaced;

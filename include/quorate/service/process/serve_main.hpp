@@ -47,7 +47,7 @@ public:
     node_options<Policies> make_options(worker_pool::executor_type const& disk) {
         auto n = process_.make_node_options<Policies>(disk);
         n.leader_wait = std::chrono::milliseconds{process_.options().election_wait};
-        n.entry_bytes_max = entry_bytes_max_;
+        usual_entry_bytes_ = std::exchange(n.entry_bytes_max, entry_bytes_max_);
         return n;
     }
     /// Returns one line that says what is wrong, or an empty string.
@@ -55,6 +55,9 @@ public:
                      server_options& of_port) {
         auto const& o = process_.options();
         if (program_.configure) program_.configure(of_node, of_port);
+        auto const warning = settle_entry_size(of_node.entry_bytes_max, entry_bytes_max_,
+                                               usual_entry_bytes_, of_node.proposal_bytes_max);
+        if (!warning.empty()) process_.log().warn(warning);
         auto error = refuse_open_peer_port(o, of_node.transport.listen, serves_tls<Policies>);
         if (error.empty()) node_ = program_.make_node(executor, std::move(of_node), o);
         return error;
@@ -79,6 +82,7 @@ private:
     server_process& process_;
     served_program<Policies> const& program_;
     std::uint64_t entry_bytes_max_;
+    std::uint64_t usual_entry_bytes_ = 0;
     any_node<Policies> node_;
 };
 

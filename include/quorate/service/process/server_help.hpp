@@ -33,20 +33,15 @@ namespace quorate::inline v1::service {
 }
 
 inline constexpr char const* node_replacement_help =
-    "A server that has lost its disk rejoins with the same command. To replace server 3 with "
-    "another\n"
-    "machine, start that with --id 4 --peer 10.0.0.4:7479 and its own --client. It takes over "
-    "after\n"
-    "--dead-after; then run quoratectl remove 3.\n\n";
+    "A server that has lost its disk rejoins with the same command. To replace server 3 with\n"
+    "another machine, start that with --id 4 --peer 10.0.0.4:7479 and its own --client. It takes\n"
+    "over after --dead-after; then run quoratectl remove 3.\n\n";
 
 inline constexpr char const* sources_help =
-    "A flag (--dead-after 5m) overrides its variable (QUORATE_SERVER_DEAD_AFTER=5m), which "
-    "overrides\n"
-    "the file (dead-after = 5m). A switch is true or false there. One-time actions are flags "
-    "only.\n"
-    "A TIME ends in ms, s, m, h or d, and a SIZE in K, M, G or T, which are powers of 1024. Unless "
-    "a\n"
-    "flag says otherwise, a number without a unit counts milliseconds or bytes.\n\n";
+    "A flag (--dead-after 5m) overrides its variable (QUORATE_SERVER_DEAD_AFTER=5m), which\n"
+    "overrides the file (dead-after = 5m). A switch is true or false there. One-time actions are\n"
+    "flags only. A TIME ends in ms, s, m, h or d, and a SIZE in K, M, G or T (powers of 1024).\n"
+    "Unless a flag says otherwise, a number without a unit counts milliseconds or bytes.\n\n";
 
 inline constexpr char const* credentials_help = R"(The files of the example. Once:
     umask 077

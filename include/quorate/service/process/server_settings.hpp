@@ -26,14 +26,15 @@ namespace quorate::inline v1::service {
 /// In ascending order of precedence.
 enum class setting_source : std::uint8_t { none, program, file, environment, command_line };
 
-/// Whether the value must not be printed. Programs older than `flag_kind` mark no flag, so the name
-/// counts too, and so does a URL with a login.
-[[gnu::cold]] inline bool is_secret_setting(flag const& f, std::string_view value) {
-    if (f.value.empty()) return false;
-    auto const key = setting_key(f.name);
-    for (auto const* const end : {"PASSWORD", "PASS", "PASSPHRASE", "SECRET", "TOKEN", "KEY"})
-        if (key.ends_with(end)) return true;
-    return f.kind == flag_kind::secret || value.find('@', value.find("://")) != value.npos;
+/// Whether the value must not be printed. Programs older than `flag_kind` mark no flag, so a value
+/// also counts if it looks like a secret or a login.
+[[gnu::cold]] inline bool is_secret_setting(flag_row const& f, std::string_view value) {
+    if (f.kind == flag_kind::secret) return true;
+    if (f.value.empty() || f.group != flag_headings::own) return false;
+    auto const text = setting_key(codecs::concat({f.name, "=", value}));
+    for (auto const* const word : {"PASS", "PWD", "SECRET", "TOKEN", "CREDENTIAL", "KEY="})
+        if (text.find(word) != text.npos) return true;
+    return value.find('@', value.find(':')) != value.npos;
 }
 
 /// Collects a server's settings from all sources, and passes those that are not overridden to the
@@ -47,15 +48,14 @@ public:
     [[gnu::cold]] explicit server_settings(flag_table all) : flags_{std::move(all)} {
         flags_.group(flag_headings::basics);
         config_flag_ = free_name("--config");
-        flags_.add(
-            config_flag_.c_str(), "FILE",
-            "reads settings from FILE, which has lines such as dir = data, and comments after "
-            "#; at most 1 MiB",
-            text_into(path_));
+        flags_.add(config_flag_.c_str(), "FILE",
+                   "reads settings from FILE, which has lines such as dir = data, and comments "
+                   "after #; at most 1 MiB",
+                   text_into(path_));
         flags_.group(flag_headings::information);
         flags_.add(free_name("--check-config").c_str(), "",
-                   "checks the settings and the files that they name, prints each given value with "
-                   "its source, and exits with 0, or with 2 after a mistake",
+                   "checks the settings and the files that they name, prints each value with its "
+                   "source, and exits with 0, or with 2 after a mistake",
                    assign_to(wants_check, true), flag_kind::action);
         version_flag_ = free_name("--version");
         flags_.add(version_flag_.c_str(), "", "prints the version", assign_to(wants_version, true),
@@ -90,9 +90,15 @@ public:
 
     flag_table const& flags() const { return flags_; }
     std::string const& config_flag() const { return config_flag_; }
-    setting_source source_of(std::string_view name) const {
+    /// Whether there is such a flag, and it is not the program's own.
+    [[gnu::cold]] bool is_standard(std::string_view name) const {
+        auto const* const f = flags_.find(name);
+        return f && f->group != flag_headings::own;
+    }
+    /// Of a standard flag.
+    [[gnu::cold]] setting_source source_of(std::string_view name) const {
         auto const* const v = strongest(name);
-        return v ? v->source : setting_source::none;
+        return v && is_standard(name) ? v->source : setting_source::none;
     }
     /// Whether the operator has given the flag, in any source.
     bool is_given(std::string_view name) const { return setting_source::program < source_of(name); }
@@ -110,11 +116,17 @@ public:
     [[gnu::cold]] void warn_if_given(std::string_view name, std::string_view text) {
         if (is_given(name)) warnings.push_back(with_sources(codecs::concat({name, " ", text})));
     }
-    /// Adds a value that follows from another flag to the report.
-    [[gnu::cold]] void note_raised(std::string_view name, std::string_view value,
-                                   std::string_view cause) {
+    /// Sets what the report shows for a standard flag, in place of any given value.
+    [[gnu::cold]] void note(std::string_view name, std::string_view value,
+                            std::string_view origin) {
+        if (!is_standard(name)) return;
         for (auto& v : values_) v.is_overridden = v.is_overridden || v.row->name == name;
-        raised_ += report_line(name, value, codecs::concat({"raised by ", cause}));
+        values_.push_back(
+            {flags_.find(name), std::string{value}, setting_source::none, std::string{origin}});
+    }
+    /// The same if the flag has no value yet.
+    [[gnu::cold]] void note_default(std::string_view name, std::string_view value) {
+        if (!value.empty() && !strongest(name)) note(name, value, "default");
     }
     /// What `--check-config` prints.
     [[gnu::cold]] std::string report() const {
@@ -122,10 +134,11 @@ public:
         for (auto const& f : flags_.rows())
             for (auto const& v : values_)
                 if (v.row == &f && !v.is_overridden && f.group != flag_headings::information &&
-                    (f.kind == flag_kind::list || &v == strongest(f.name)))
+                    (f.kind == flag_kind::list || &v == strongest(f.name) ||
+                     (may_repeat(f) && v.source != setting_source::program)))
                     out += report_line(f.name, is_secret_setting(f, v.value) ? "(hidden)" : v.value,
                                        v.place);
-        return out.append(raised_);
+        return out;
     }
 
     bool wants_help = false;
@@ -146,6 +159,10 @@ private:
         bool is_overridden = false;
     };
 
+    /// A program that is older than `flag_kind` may have an unmarked list.
+    static bool may_repeat(flag_row const& f) {
+        return f.kind == flag_kind::list || f.group == flag_headings::own;
+    }
     /// A program's own flag keeps its name.
     [[gnu::cold]] std::string free_name(std::string_view name) const {
         return codecs::concat({flags_.has(name) ? "--quorate" : "-", name.substr(1)});
@@ -278,10 +295,11 @@ private:
                 return mistake(v, f.name + " is a switch: give true or false");
             v.value = is_true ? "true" : "false";
         }
-        for (auto const& old : values_) {
+        for (auto& old : values_) {
             if (old.source != source) continue;
-            if (is_in_file && old.row == &f && f.kind != flag_kind::list)
+            if (is_in_file && old.row == &f && !may_repeat(f))
                 return mistake(v, codecs::concat({f.name, " is already set in ", old.place}));
+            if (old.row == &f && v.is_off) old.is_off = true;
             if (!f.conflict.empty() && f.conflict == old.row->conflict && !v.is_off && !old.is_off)
                 return mistake(v, f.conflict);
         }
@@ -317,8 +335,11 @@ private:
         if (v.is_overridden || v.is_off || !is_on(f.name)) return "";
         auto const error = f.read(f.name, f.value.empty() ? "" : v.value);
         if (error.empty()) return "";
-        return mistake(v,
-                       is_secret_setting(f, v.value) ? f.name + ": the value is invalid" : error);
+        // A reader may quote any part of the value, so only a marked secret is certain to be safe.
+        bool const may_show = f.kind == flag_kind::secret || error.find(v.value) != error.npos ||
+                              error.find_first_of("'\"") != error.npos;
+        bool const must_hide = may_show && is_secret_setting(f, v.value);
+        return mistake(v, must_hide ? f.name + ": the value is invalid" : error);
     }
 
     flag_table flags_;
@@ -326,7 +347,6 @@ private:
     std::string version_flag_;
     std::string path_;
     std::vector<given_value> values_;
-    std::string raised_;
 };
 
 }  // namespace quorate::inline v1::service

@@ -10,6 +10,7 @@
 #include <quorate/service/process/server_settings.hpp>
 #include <string>
 #include <support/temporary_directory.hpp>
+#include <utility>
 #include <vector>
 
 namespace settings_test {
@@ -26,7 +27,10 @@ struct sources {
         o = {};
         o.id = {1};
         o.directory = "d";
-        s.emplace(service::serve_flags(o, {"p"}, true, own));
+        auto table = service::serve_flags(o, {"p"}, true, own);
+        table.group(service::flag_headings::groups);
+        for (auto const& f : of_host) table.add(f);
+        s.emplace(std::move(table));
         arguments.push_back(s->config_flag() + "=" + path);
         auto const error = s->read(arguments, variables, defaults);
         return shortened(error.empty() ? s->with_sources(service::complete_options(o)) : error);
@@ -48,6 +52,7 @@ struct sources {
     wal_test::temporary_directory folder;
     std::string path = folder.path() + "/settings";
     std::vector<service::flag> own;
+    std::vector<service::flag> of_host;
     texts defaults;
     std::string text;
     service::process_options o;
@@ -71,6 +76,8 @@ BOOST_AUTO_TEST_CASE(a_flag_overrides_a_variable_which_overrides_the_file) {
 }
 
 BOOST_AUTO_TEST_CASE(a_higher_source_replaces_a_whole_list) {
+    add_text("--unmarked");
+    BOOST_TEST(read("unmarked = a\nunmarked = b") == "");
     BOOST_TEST((read("host = a\nhost = b").empty() && o.hosts == texts{"a", "b"}));
     BOOST_TEST((read("host = a", {"HOST=c, d"}).empty() && o.hosts == texts{"c", "d"}));
     BOOST_TEST(
@@ -95,6 +102,7 @@ BOOST_AUTO_TEST_CASE(the_higher_of_two_conflicting_flags_counts) {
                "F, line 1: --join is overridden by --bootstrap from the command line");
     BOOST_TEST((read("found = 1=h:1", {"JOIN=1"}).empty() && o.mode == join));
     BOOST_TEST((read("found = 1=h:1", {"JOIN=0"}).empty() && o.mode == bootstrap));
+    BOOST_TEST((read("found = 1=h:1", {}, {"--join", "--join=no"}).empty() && o.mode == bootstrap));
     BOOST_TEST(read("join", {}, {"--rehearse"}) == "");
     BOOST_TEST((read("found = 1=h:1", {}, {"--restore=b"}).empty() && o.mode == restore));
     BOOST_TEST((read("found = 1=h:1\nautopilot", {}, {"--restore=b"}).empty() && o.peer == "h:1"));
@@ -162,7 +170,8 @@ BOOST_AUTO_TEST_CASE(no_secret_is_printed) {
     add_text("--url");
     for (auto const* const file :
          {"pin = sesame", "db_password = sesame", "url = db://me:sesame@h", "pin = 'sesame\t'",
-          "pin sesame", "pim = sesame", "sesame", "sesame=", "pin = 'sesame"}) {
+          "pin sesame", "url = host=h password=sesame", "url = me:sesame@h",
+          "db-password = 'sesame\t'", "pim = sesame", "sesame", "sesame=", "pin = 'sesame"}) {
         auto const error = read(file, {"PIM=sesame"});
         BOOST_TEST((error + s->report() + warnings()).find("sesame") == std::string::npos, file);
     }
@@ -201,7 +210,15 @@ BOOST_AUTO_TEST_CASE(a_size_raises_the_limits_that_it_needs_or_warns) {
     BOOST_TEST(fit({"--host=a", "--access=f"}).starts_with("--host has no effect"));
     BOOST_TEST(fit({"--election-wait=1m"}) == "--election-wait is cut short by --request-timeout");
 
-    own.push_back({"--max-entry", "SIZE", "", service::size_into(entry, 0, 64 * mib)});
+    BOOST_TEST((fit({"--max-command=4M"}).empty() && o.limits.body_bytes_max == mib));
+    BOOST_TEST((!fit({"--max-body=1G"}).empty() && o.limits.memory_bytes_max == 128 * mib));
+    add_text("--max-entry");
+    BOOST_TEST((fit({"--max-entry=own", "--max-command=20M"}).empty() && entry > 20 * mib));
+    BOOST_TEST(service::settle_entry_size(entry, entry, 16 * mib, 64 * mib) == "");
+    BOOST_TEST(service::settle_entry_size(entry, entry, 16 * mib, 18 * mib) != "");
+    BOOST_TEST(entry == 18 * mib);
+
+    of_host.push_back({"--max-entry", "SIZE", "", service::size_into(entry, 0, 64 * mib)});
     BOOST_TEST((fit({"--max-entry=20M"}).empty() && o.limits.command_bytes_max == 20 * mib));
     BOOST_TEST(
         (fit({"--max-entry=1M", "--max-command=2M"}).ends_with("--max-entry") && entry == mib));
