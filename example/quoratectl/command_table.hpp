@@ -140,11 +140,11 @@ inline constexpr command_row command_table[] = {
     {topic::members, "replace", "ID HOST:PORT [store UUID] [witness|server] [force]",
      runner_kind::change, "admin", "--group,--wait",
      "give the place of a lost member to an empty server with the same ID",
-     "First stop the old server. Start the new one with the same --id, an empty directory, and "
-     "--join instead of --bootstrap. With --peer-tls, it needs a certificate for that ID. If its "
-     "addresses are new, add its client address to --at, or give the store UUID that its 'status' "
-     "shows. The role stays, unless you name another. While the old server answers, the change "
-     "needs 'force'.",
+     "Servers with --autopilot do this themselves. Otherwise, stop the old server, and start the "
+     "new one with the same --id, an empty directory, and --join instead of --bootstrap or "
+     "--found. With --peer-tls, it needs a certificate for that ID. If its addresses are new, add "
+     "its client address to --at, or give the store UUID that its 'status' shows. The role stays, "
+     "unless you name another. While the old server answers, the change needs 'force'.",
      "--at 10.0.0.1:7379,10.0.0.9:7379 replace 3 10.0.0.9:7479"},
     {topic::members, "promote", "ID [force]", runner_kind::change, "admin", "--group,--wait",
      "make a learner or spare a voter",
@@ -202,7 +202,7 @@ inline constexpr command_row command_table[] = {
     {topic::upkeep, "token", "NAME read|write|admin", runner_kind::token, "", "",
      "print a line with a new token for the servers' access file",
      "Append the line to the file of each server's --access. The user needs the line, or only the "
-     "token, for --token-file.",
+     "token, for --token-file. Run 'umask 077' first, so that others cannot read these files.",
      "token ann admin > ann.token"},
     {topic::machine, "propose", "NAME [JSON]", runner_kind::propose, "write", "--group,--wait",
      "execute a command at most once, and print its result",
@@ -335,6 +335,15 @@ inline command_rows find_commands(std::span<std::string const> words) {
 inline bool is_flag_of(command_rows const& rows, std::string_view flag) {
     return std::ranges::any_of(rows, [flag](auto const* c) { return c->takes(flag); }) ||
            std::ranges::none_of(command_table, [flag](auto const& c) { return c.takes(flag); });
+}
+
+/// The forms that nodes accept of these commands, for an error message.
+inline std::string usage_for_nodes(command_rows const& rows) {
+    std::string out;
+    for (auto const* const c : rows)
+        if (c->run_by != runner_kind::hosts)
+            out.append(out.empty() ? "" : ", or ").append(c->usage());
+    return out;
 }
 
 /// The forms that hosts accept of the command with this name, for an error message.

@@ -102,8 +102,9 @@ ending run(options& o, credentials& own, unused_flags const& unused) {
     auto const rows = find_commands(o.words);
     assert(!rows.empty());
     auto const kind = rows.front()->run_by;
+    // A command that contacts servers either uses --group or refuses it.
     for (auto const& f : flags.rows())
-        if (!is_flag_of(rows, f.name))
+        if (!is_flag_of(rows, f.name) && !(own.group && f.name == "--group"))
             unused.warn(f.name, concat({"on '", rows.front()->name, "'"}));
     if (own.trust.verifies_tls) unused.warn("--trust-network", "with --cacert");
 

@@ -11,6 +11,8 @@
 #include <poll.h>
 #include <sys/socket.h>
 #include <chrono>
+#include <cstdio>
+#include <quorate/version.hpp>
 #include "replica.hpp"
 
 namespace raw_server {
@@ -184,6 +186,10 @@ private:
 }  // namespace raw_server
 
 int main(int argc, char** argv) {
+    if (argc == 2 && std::string{argv[1]} == "--version") {
+        std::puts("raw_server " QUORATE_VERSION_STRING);
+        return 0;
+    }
     std::map<std::uint64_t, sockaddr_in> addresses;
     for (int i = 3; i < argc; ++i) {
         std::string const text = argv[i];

@@ -11,6 +11,7 @@
 #include <utility>
 #include <variant>
 #include <vector>
+#include "../command_table.hpp"
 #include "advice.hpp"
 #include "autopilot_table.hpp"
 #include "backup.hpp"
@@ -25,14 +26,16 @@ namespace {
 
 using enum exit_code;
 
-/// The parsers write a usage as Redis does, with keywords in upper case and placeholders in lower
-/// case. The help of quoratectl has the opposite convention.
+/// The parsers end an error with the usage of kv_ctl. quoratectl shows that of its own help.
 ending wrong_usage(std::string error, server_link const& link) {
     constexpr std::string_view marker = "; usage: ";
-    auto const at = error.rfind(marker);
-    if (at != std::string::npos && link.texts.program == "quoratectl")
-        for (char& c : std::span{error}.subspan(at + marker.size()))
-            c = 'A' <= c && c <= 'Z' ? static_cast<char>(c - 'A' + 'a') : service::upper(c);
+    if (auto at = error.rfind(marker);
+        at != std::string::npos && link.texts.program == "quoratectl") {
+        at += marker.size();
+        auto const verb = error.substr(at, error.find(' ', at) - at);
+        if (auto const rows = find_commands({&verb, 1}); !rows.empty())
+            error.replace(at, std::string::npos, usage_for_nodes(rows));
+    }
     return fail(wrong_arguments, std::move(error));
 }
 
