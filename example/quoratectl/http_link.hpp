@@ -37,8 +37,10 @@ inline sighting look(credentials const& own, service::server_address const& at,
     if (read_host_status(status.tokens))
         return absence{at.text + " is a host of many groups: name one with --group", true, true};
     auto server = status.status == 200 ? read_status(status.tokens) : std::nullopt;
+    bool const needs_tls =
+        status.status == 400 && !status.text().empty() && !own.trust.verifies_tls;
     if (!server)
-        return absence{client.complaint(status), status.is_denied(), false,
+        return absence{client.complaint(status), status.is_denied() || needs_tls, false,
                        status.fields.error == "wrong_group"};
     client.pin(server->id);
     server->members = read_members(client.get("/v1/members").tokens);
@@ -140,7 +142,7 @@ inline backup_offer open_backup(credentials const& own, seen_server const& serve
 inline server_link http_link(credentials const& own) {
     using enum top_column::kind;
     return {{.program = "quoratectl",
-             .no_server = "; --at needs the address of a program's admin port",
+             .no_server = "; --at needs a server's client or admin address",
              .leader_unseen = ", but its admin port could not be used (--at takes its address)",
              .no_cluster = "these servers belong to no cluster yet: give --at the address of a "
                            "member; with --autopilot, start all listed servers and read their "

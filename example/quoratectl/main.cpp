@@ -131,8 +131,9 @@ int main(int argc, char** argv) try {
     if (argc == 3 && std::string_view{argv[1]} == "--complete")
         return print("quoratectl", {.text = completions(flags_of(o), argv[2])}, false);
     auto const arguments = service::words_as_typed(argc, argv);
-    auto const bad =
-        read_settings(arguments, {variable("QUORATE_AT"), variable("QUORATE_TOKEN")}, o, own);
+    auto const bad = read_settings(
+        arguments, {variable("QUORATE_AT"), variable("QUORATE_TOKEN"), variable("QUORATE_CACERT")},
+        o, own);
     if (o.help) return print("quoratectl", show_help(flags_of(o), o.words), false);
     if (o.version) return print("quoratectl", {.text = service::version_line("quoratectl")}, false);
     if (!bad.empty()) return print("quoratectl", fail(exit_code::wrong_arguments, bad), o.json);

@@ -29,10 +29,11 @@ struct credentials {
     group_id group{};  ///< none for a single node, and for a host as a whole
 };
 
-/// The values of QUORATE_AT and QUORATE_TOKEN; empty if they are not set.
+/// The values of QUORATE_AT, QUORATE_TOKEN and QUORATE_CACERT; empty if they are not set.
 struct environment {
     std::string at{};
     std::string token{};
+    std::string authorities{};
 };
 
 inline std::string read_token(options const& o, environment const& env, std::string& token) {
@@ -71,6 +72,7 @@ inline std::string read_settings(std::vector<std::string> const& words, environm
         return "--at is needed: give a server's client or admin address, or set QUORATE_AT";
     if (o.at.empty()) bad = add_addresses(o, "QUORATE_AT", service::as_typed(env.at));
     if (!bad.empty()) return bad;
+    if (!env.authorities.empty()) o.own.try_emplace("--cacert", env.authorities);
     // An unset variable in `--cacert "$FILE"` must not turn TLS off.
     for (auto const& [name, value] : o.own)
         if (value.empty()) return name + " needs a value";

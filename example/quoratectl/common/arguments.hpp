@@ -77,8 +77,8 @@ inline service::flag_table shared_flags(options& o) {
           "members (default: $QUORATE_AT)",
           std::bind_front(add_addresses, std::ref(o)));
     t.add("--cacert", "FILE",
-          "use TLS, and trust the certificate authorities in FILE. A server's certificate must "
-          "name the host in its address",
+          "use TLS, and trust the certificate authorities in FILE (default: $QUORATE_CACERT). A "
+          "server's certificate must name the host in its address",
           own_value(o));
     t.add("--cert", "FILE", "present this client certificate; needs --cacert and --key",
           own_value(o));

@@ -416,7 +416,7 @@ private:
             !stream_.received(size).starts_with(tls_handshake)) {
             stream_.drop_tls();
             conversation_.refuse(
-                bad_request("this port needs TLS: use https://, or give quoratectl --cacert"));
+                bad_request("this port needs TLS: give curl https://, or quoratectl --cacert"));
         } else if (ec || !take_input(size)) {
             is_.input_ended = true;
         }
