@@ -9,7 +9,7 @@ import re
 import subprocess
 import sys
 
-# Not all of `hosting`: the precompiled base leaves some destructors of its records in every program.
+# Not all of `hosting`: the precompiled base leaves destructors of its records in every program.
 FOR_HOSTS = ("hosting::(host|replica)_", "cataloging::", "host_status", "observers::put_host",
              "service::host_(desk|handle|page|survey)", "service::catalog_(port|service)",
              "service::log_digest", "service::replica_view")
