@@ -91,9 +91,9 @@ private:
         auto& files = process_.files;
         if (!options_.users.empty()) {
             backend_.logins = &logins_.emplace(network_, options_.users);
-            files.add({.option = "--users",
-                       .files = {{options_.users}, [this] { return logins_->read_file(); }},
-                       .loaded = [this] { use_users(); }});
+            files.watch({.option = "--users",
+                         .files = {{options_.users}, [this] { return logins_->read_file(); }},
+                         .loaded = [this] { use_users(); }});
         }
         files.add_certificate("--client-tls", client_tls_);
         files.add_certificate("--peer-tls", peer_tls_);

@@ -36,6 +36,14 @@ public:
         /// Optional. Called on the io_context's thread after each successful load, before the next.
         std::function<void()> loaded{};
         watched_files::result last{};
+        bool is_watched = true;
+    };
+    /// Files without known paths, as the `kv` of earlier releases has them. They are loaded again
+    /// only on SIGHUP, and on the io_context's thread.
+    struct unwatched_source {
+        std::string option;
+        watched_files::load_function load;
+        std::function<certificate_status()> certificate{};
     };
 
     /// Owns the thread. What the sources refer to must outlive it; its destructor waits for a load
@@ -58,7 +66,7 @@ public:
         : network_{network}, signal_{network}, log_{log} {}
 
     /// Precondition: it is not `running`.
-    void add(source s) {
+    void watch(source s) {
         assert(!thread_);
         sources_.push_back(std::move(s));
 #ifndef _WIN32
@@ -68,14 +76,21 @@ public:
         wait();
 #endif
     }
+    /// Precondition: it is not `running`.
+    void add(unwatched_source s) {
+        watch({.option = std::move(s.option),
+               .files = {{}, std::move(s.load)},
+               .certificate = std::move(s.certificate),
+               .is_watched = false});
+    }
     /// Adds `transports::tls_credentials`, unless they are empty.
     template <class Credentials>
     void add_certificate(std::string option, Credentials own) {
         if (!own) return;
         auto const f = own.files();
-        add({std::move(option),
-             {{f.certificate, f.key, f.authorities}, [own]() mutable { return own.load().text; }},
-             [own] { return service::expiry_of(own); }});
+        watch({std::move(option),
+               {{f.certificate, f.key, f.authorities}, [own]() mutable { return own.load().text; }},
+               [own] { return service::expiry_of(own); }});
     }
     /// Adds the files of a port, which is opened after this call and before the next load.
     void add_port(opened_port const& port, std::string const& access, std::string tls_option,
@@ -83,8 +98,8 @@ public:
         auto const loader = [&port](port_files which) {
             return [&port, which] { return port.reload(which).text; };
         };
-        if (!access.empty()) add({"--access", {{access}, loader(port_files::access)}});
-        if (tls) add({std::move(tls_option), {tls.files, loader(port_files::tls)}});
+        if (!access.empty()) watch({"--access", {{access}, loader(port_files::access)}});
+        if (tls) watch({std::move(tls_option), {tls.files, loader(port_files::tls)}});
     }
 
     /// Reads every source, even if another one fails, and blocks. Returns one line with all errors,
@@ -103,7 +118,8 @@ public:
     void poll() {
         if (!thread_ || std::exchange(is_busy_, true)) return;
         thread_->get_executor().execute([this, is_forced = std::exchange(has_signal_, false)] {
-            for (auto& s : sources_) s.last = is_forced ? s.files.load() : s.files.poll();
+            for (auto& s : sources_)
+                if (s.is_watched) s.last = is_forced ? s.files.load() : s.files.poll();
             network_.get_executor().execute([this, is_forced] { finish_poll(is_forced); });
         });
     }
@@ -129,7 +145,8 @@ private:
     }
     void finish_poll(bool is_forced) {
         std::size_t loads = 0;
-        for (auto const& s : sources_) {
+        for (auto& s : sources_) {
+            if (!s.is_watched) s.last = is_forced ? s.files.load() : result::nothing_new;
             if (s.last == result::failed)
                 log_.warn(codecs::concat(
                     {s.option, ": ", s.files.error(), "; the previous contents stay in use"}));
