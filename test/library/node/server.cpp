@@ -324,6 +324,9 @@ BOOST_AUTO_TEST_CASE(a_result_without_room_makes_the_outcome_of_an_http_write_un
     BOOST_REQUIRE(slow.read_some().starts_with("HTTP/1.1 100 "));
     BOOST_TEST(s.post("commands/print", R"({"size":200000})").status == 520);
     BOOST_TEST(s.post("commands/print", R"({"size":2000})").status == 200);
+    // A body that arrives with its head is never unfinished.
+    auto const small = std::string(5000, ' ') + "{}";
+    BOOST_TEST(eventually([&] { return s.post("queries/count", small).status == 200; }));
 }
 
 BOOST_AUTO_TEST_CASE(bodies_that_are_withheld_cannot_take_all_memory) {

@@ -329,8 +329,9 @@ private:
     }
     std::optional<http_response> reserve(std::size_t bytes) {
         if (!memory_) return std::nullopt;
-        if (bytes != 0 && !(memory_->may_expect_body(body_bytes_ + bytes) && has_room(bytes)))
-            return rejection(503, lack_of_memory());
+        bool const fits =
+            conversation_.has_whole_body() || memory_->may_expect_body(body_bytes_ + bytes);
+        if (bytes != 0 && !(fits && has_room(bytes))) return rejection(503, lack_of_memory());
         hold(body_bytes_ += bytes);
         memory_->expect_body(body_bytes_);
         return std::nullopt;

@@ -78,6 +78,10 @@ public:
     /// input stays bounded.
     void receive(std::string_view bytes) { input_ += bytes; }
     bool has_input() const { return !input_.empty(); }
+    /// Whether the whole body has arrived with its head. For use inside `reserve`.
+    bool has_whole_body() const {
+        return !request_.head.is_chunked && request_.head.content_length <= input_.size();
+    }
 
     /// Continues with the input, up to the end of one request. `judge(http_head)` gives the verdict
     /// on each request before its body is read (rule: each-request-is-checked). Returns a request

@@ -136,7 +136,8 @@ public:
         // A head alone must not cause an allocation that may fail.
         if (body_bytes > fitted_bytes_max) return;
         auto const needed = frame_head::bytes + body_bytes + read_bytes_max;
-        if (needed <= capacity() && capacity() <= needed + read_bytes_max) return;
+        if (needed <= capacity() && capacity() <= std::max(needed, kept_bytes_max) + read_bytes_max)
+            return;
         std::string fitted;
         fitted.reserve(needed);
         fitted.append(input_, begin_).swap(input_);
