@@ -5,7 +5,9 @@
 #include <quorate/command_guards.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/machines/sessions.hpp>
+#include <quorate/testing/timed_machine.hpp>
 #include <quorate/with_time.hpp>
+#include <stdexcept>
 #include <string>
 #include <type_traits>
 #include <variant>
@@ -65,6 +67,12 @@ BOOST_AUTO_TEST_CASE(sessions_and_the_adapter_pass_the_reason_on) {
     BOOST_TEST(!is_admissible<wrapped>(timed::command{quorate::with_time{}}));
     BOOST_TEST(!is_admissible<wrapped>(timed::command{1}).error());
     BOOST_TEST(!is_admissible<wrapped>(quorate::open_session{}).error());
+}
+
+BOOST_AUTO_TEST_CASE(a_timed_machine_throws_the_reason) {
+    quorate::testing::timed_machine<timed> m;
+    BOOST_CHECK_EXCEPTION(m.apply(13), std::invalid_argument,
+                          [](auto const& e) { return std::string{e.what()}.ends_with("unlucky"); });
 }
 
 BOOST_AUTO_TEST_SUITE_END()

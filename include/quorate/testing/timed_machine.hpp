@@ -91,7 +91,12 @@ private:
     }
     template <class Result>
     Result apply_for(typename M::command command) {
-        if (!machines::is_admissible<M>(command))
+        auto const admitted = machines::is_admissible<M>(command);
+        if constexpr (requires { admitted.reason(); })
+            if (!admitted.reason().empty())
+                boost::throw_exception(std::invalid_argument{
+                    "timed_machine: the command is not admissible: " + admitted.reason()});
+        if (!admitted)
             boost::throw_exception(std::invalid_argument{
                 "timed_machine: a node would refuse this command, because it is a stamp or not "
                 "admissible; to move the time, call advance"});
