@@ -83,7 +83,7 @@ int run(options const& o, service::server_log& log) {
     auto of_node = process.make_node_options<policies>(disk.get_executor());
     auto& peers = of_node.transport.credentials;
     peers = service::credentials_of<quorate::transports::tls_credentials>(o.peer_tls, true);
-    process.files.add_certificate("--peer-tls", peers);
+    process.files.add_certificate("--peer-tls", peers, o.id);
     auto error = process.files.load();
     if (error.empty()) error = service::refuse_open_peer_port(o, place.listen, true);
     if (!error.empty()) return process.fail(error);

@@ -96,7 +96,7 @@ private:
                          .loaded = [this] { use_users(); }});
         }
         files.add_certificate("--client-tls", client_tls_);
-        files.add_certificate("--peer-tls", peer_tls_);
+        files.add_certificate("--peer-tls", peer_tls_, options_.id);
         files.reloaded = [this] {
             clients_.for_each([now = client_tls_.now()](session& s) { s.end_if_changed(now); });
         };

@@ -18,6 +18,7 @@
 #include <quorate/transports/tls_certificate.hpp>
 #include <quorate/transports/tls_context.hpp>
 #include <quorate/transports/tls_pem.hpp>
+#include <quorate/types.hpp>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -59,6 +60,12 @@ inline failure complete(tls_files const& f, tls_identity& own) {
                               : "; clients would reject this certificate, so replace it";
     return bad_tls_file("certificate", f.certificate,
                         codecs::concat({own.text, ": ", why, who, f.mutual ? f.authorities : ""}));
+}
+
+inline bool is_of_node(tls_identity const& own, node_id id) {
+    peer_claim claim{};
+    claim.node = id;
+    return own.context && names_node(*SSL_CTX_get0_certificate(own.context.get()), claim);
 }
 
 /// The same files by absolute paths. Symbolic links stay unresolved, since a renewal may switch
@@ -136,7 +143,11 @@ public:
     /// night in which all have expired, servers must start that are started again: then they say
     /// what they need, and go on when they get it. judge_expiry() says so, and so does whoever
     /// checks the certificate.
-    failure load() {
+    failure load() { return load_for({}); }
+
+    /// Like `load`, but also fails if the certificate in use names this node, as `names_node`
+    /// decides, and the new one does not. Its peers would refuse each new connection.
+    failure load_for(node_id self) {
         if (!shared_)
             return {
                 errc::certificate_invalid,
@@ -153,6 +164,12 @@ public:
         if (fresh.expires <= now && now < s.loaded.expires)
             return bad_tls_file("certificate", s.files.certificate,
                                 fresh.text + ": certificate has expired; renew it");
+        if (self && tls_detail::is_of_node(s.loaded, self) && !tls_detail::is_of_node(fresh, self))
+            return bad_tls_file(
+                "certificate", s.files.certificate,
+                codecs::concat({fresh.text,
+                                " does not name this node; use one with URI:quorate://any/",
+                                self.value}));
         tls_identity kept;
         bool const must_wait = now < fresh.begins && s.loaded.begins <= now &&
                                now < s.loaded.expires &&

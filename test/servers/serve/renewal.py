@@ -17,8 +17,8 @@ WARNING = "stay in use"
 ADA, BOB = "a" * 64, "b" * 64
 
 
-def make_secret(name: str, token: str) -> None:
-    run(ROOT / "example/certificates", "all", "tls", "IP:127.0.0.1,URI:quorate://any/1")
+def make_secret(name: str, token: str, node: int = 1) -> None:
+    run(ROOT / "example/certificates", "all", "tls", f"IP:127.0.0.1,URI:quorate://any/{node}")
     shutil.copytree("all", name)
     pathlib.Path(name, "access").write_text(f"user admin token {token}\n")
 
@@ -40,10 +40,14 @@ def accepts(s: Server, token: str) -> bool:
     return s.ask("/v1/status", token=token)[0] == 200
 
 
+def mount(secret: str) -> None:
+    os.symlink(secret, "..next")
+    os.rename("..next", "..data")
+
+
 def links_are_switched(servers: list[Server]) -> None:
     shutil.copytree("second", "mounted")
-    os.symlink("mounted", "..next")
-    os.rename("..next", "..data")
+    mount("mounted")
     for s in servers:
         until("the second secret", lambda s=s: shows(s, "second") and accepts(s, BOB))
         s.await_log("--peer-tls: the new contents are in use")
@@ -66,8 +70,16 @@ def an_empty_access_file_does_not_hold_up_the_certificate(servers: list[Server])
         until("the certificate that fits the key", lambda s=s: shows(s, "first"))
         s.await_log("lists no users")
         assert accepts(s, BOB)
+
+
+def peers_do_not_get_the_certificate_of_another_node(servers: list[Server]) -> None:
+    make_secret("other", ADA, node=2)
+    pathlib.Path("other/access").write_text("")
+    mount("other")
+    for s in servers:
+        s.await_log("does not name this node")
         s.stop()
-        assert s.output().count(WARNING) == 4
+        assert s.output().count(WARNING) == 5
 
 
 def main() -> None:
@@ -87,6 +99,7 @@ def main() -> None:
         links_are_switched(servers)
         half_written_files_are_not_used(servers)
         an_empty_access_file_does_not_hold_up_the_certificate(servers)
+        peers_do_not_get_the_certificate_of_another_node(servers)
     print("renewal: ok")
 
 

@@ -17,6 +17,7 @@
 #include <quorate/service/process/log_line.hpp>
 #include <quorate/service/process/watched_files.hpp>
 #include <quorate/service/process/worker_pool.hpp>
+#include <quorate/types.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -83,13 +84,14 @@ public:
                .certificate = std::move(s.certificate),
                .is_watched = false});
     }
-    /// Adds `transports::tls_credentials`, unless they are empty.
+    /// Adds `transports::tls_credentials`, unless they are empty. Those for peers need `self`.
     template <class Credentials>
-    void add_certificate(std::string option, Credentials own) {
+    void add_certificate(std::string option, Credentials own, node_id self = {}) {
         if (!own) return;
         auto const f = own.files();
         watch({std::move(option),
-               {{f.certificate, f.key, f.authorities}, [own]() mutable { return own.load().text; }},
+               {{f.certificate, f.key, f.authorities},
+                [own, self]() mutable { return own.load_for(self).text; }},
                [own] { return service::expiry_of(own); }});
     }
     /// Adds the files of a port, which is opened after this call and before the next load.

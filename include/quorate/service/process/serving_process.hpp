@@ -89,7 +89,7 @@ private:
         auto const& o = process_.options();
         auto& peers = of_node.transport.credentials;
         peers = credentials_of<std::remove_reference_t<decltype(peers)>>(o.peer_tls, true);
-        process_.files.add_certificate("--peer-tls", peers);
+        process_.files.add_certificate("--peer-tls", peers, o.id);
         if (auto const& f = o.client_tls; !f.certificate.empty())
             of_port.tls = typename policies::port_tls{f.certificate, f.key, f.authorities};
     }
