@@ -66,7 +66,9 @@ inline access_entry const* identify(http_head const& head, http_client const& cl
     }
     auto const scheme = given.substr(0, given.find(' '));
     auto const secret = trimmed(given.substr(scheme.size()));
-    why_not = "the server's access file has no such token: check the token, or have it added";
+    why_not =
+        "the server's access file has no such token: check the token, or have it added; a new one "
+        "may take a few seconds";
     if (same_word(scheme, "Bearer")) return access.find_token(secret);
     // A browser repeats a password by itself, also for requests that other sites cause
     // (rule: browsers-only-read).

@@ -50,7 +50,7 @@ public:
         config_flag_ = free_name("--config");
         flags_.add(config_flag_.c_str(), "FILE",
                    "reads settings from FILE, which has lines such as dir = data, and comments "
-                   "after #; at most 1 MiB",
+                   "after #; at most 1 MiB. Paths in it are relative to the working directory",
                    text_into(path_));
         flags_.group(flag_headings::information);
         flags_.add(free_name("--check-config").c_str(), "",
