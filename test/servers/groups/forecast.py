@@ -28,8 +28,9 @@ def prepare(f: Fleet) -> SmallDisk:
 
 
 def expect_forecast(f: Fleet, disk: SmallDisk) -> None:
+    # After the loss of host 2 or 3, the repair would need host 4 too.
     until("every host to export the lack", lambda: all(
-        'quorate_catalog_undrainable_hosts{lacking="space"} 1' in str(s.ask("/metrics"))
+        'quorate_catalog_undrainable_hosts{lacking="space"} 3' in str(s.ask("/metrics"))
         for s in f.trial.running))
     plan = f.json("plan drain 1", 1)
     expect(plan["outcome"] == "rejected" and plan["space"]["missing_bytes"] > 0, plan)
