@@ -102,7 +102,7 @@ def expect_refusal(log: str) -> None:
     last = log.splitlines()[-1]
     # An earlier release of quorate may stop at the snapshots, before it sees the level.
     assert re.search("a newer (program|one)|restore it with the program that wrote it|"
-                     "format version 2, this program knows 1|that release or a later one", last), log
+                     "format version 2, this program knows 1|or a later one$", last), log
 
 
 def next_line(process: subprocess.Popen[bytes]) -> str:
