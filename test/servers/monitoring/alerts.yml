@@ -388,6 +388,7 @@ tests:
       - {series: 'quorate_autopilot_could_survive_more{job="quorate-6"}', values: '1x9 0 1x20'}
       - {series: 'quorate_autopilot_could_survive_more{job="quorate-7"}', values: '1x5 0x25'}
     alert_rule_test:
+      - {eval_time: 14m, alertname: QuorateMarginUnused}
       - eval_time: 16m
         alertname: QuorateMarginUnused
         exp_alerts:
