@@ -63,9 +63,7 @@ inline failure complete(tls_files const& f, tls_identity& own) {
 }
 
 inline bool is_of_node(tls_identity const& own, node_id id) {
-    peer_claim claim{};
-    claim.node = id;
-    return own.context && names_node(*SSL_CTX_get0_certificate(own.context.get()), claim);
+    return own.context && names_node(*SSL_CTX_get0_certificate(own.context.get()), {id, {}});
 }
 
 /// The same files by absolute paths. Symbolic links stay unresolved, since a renewal may switch

@@ -267,7 +267,7 @@ private:
         }
     };
 
-    /// Does the core still want what is under way? A stopped transfer must begin again.
+    /// Whether the core still wants the transfer in progress. A stopped one must begin again.
     bool is_wanted() const { return now_ && wanted_ && now_->of == *wanted_ && !loading_.must_end; }
 
     job next_job() const {
