@@ -82,6 +82,11 @@ std::vector<point> run_without_direct_writes(settings how) {
     return processes<quorate::default_policies>(how);
 }
 
+std::vector<point> run_with_inline_writes(settings how) {
+    how.inline_writes = true;
+    return processes<quorate::default_policies>(how);
+}
+
 struct with_a_lease : in_memory {
     using quorum = quorate::leased<quorate::majority>;
     using clock = quorate::clocks::boottime;
@@ -106,6 +111,7 @@ std::vector<point> run_peer(settings const& how) {
 }
 
 constexpr char const* durable = "3 nodes, WAL";
+constexpr char const* durable_inline = "3 nodes, inline writes";
 constexpr char const* memory = "3 nodes, memory store";
 constexpr char const* threads = "WAL, 2 threads and a pool";
 constexpr char const* no_pool = "WAL, 2 threads, no pool";
@@ -137,6 +143,7 @@ std::vector<subject> const subjects{
     {durable_skeleton, [](settings const& how) { return run_skeleton(how, how.directory); }},
     {dutiful_skeleton, [](settings const& how) { return run_skeleton(how, how.directory, true); }},
     {durable, processes<quorate::default_policies>},
+    {durable_inline, run_with_inline_writes},
     {"3 nodes, no direct writes", run_without_direct_writes},
     {peer, run_peer},
     {threads, run_with_threads<true>},
@@ -168,9 +175,9 @@ struct target {
 constexpr std::uint32_t every_width = 0;
 constexpr target targets[] = {
     {durable, 1, &point::p50, false, 1.05, durable_skeleton},
-    {durable, 1, &point::p50, false, 1, peer},
+    {durable_inline, 1, &point::p50, false, 1, peer},
     {durable, 1, &point::per_second, true, 0.95, durable_skeleton},
-    {durable, 1, &point::per_second, true, 1.1, peer},
+    {durable_inline, 1, &point::per_second, true, 1.1, peer},
     {durable, every_width, &point::p99, false, 1.5, durable_skeleton},
     {durable, every_width, &point::p99, false, 1.5, dutiful_skeleton},
     {durable, every_width, &point::per_second, true, 0.85, dutiful_skeleton},

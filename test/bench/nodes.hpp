@@ -73,6 +73,7 @@ struct settings {
     std::string directory = std::filesystem::temp_directory_path().string();
     std::size_t members = 3;
     bool direct_writes = true;
+    bool inline_writes = false;
     int threads = 1;                         ///< of each node's context
     bool has_disk_pool = true;               ///< else these threads write the log, too
     std::chrono::milliseconds round_trip{};  ///< between two nodes, beyond what it takes anyway
@@ -321,6 +322,7 @@ void run_node_forever(std::uint64_t id, std::vector<std::string> const& addresse
     if constexpr (requires { o.store.directory; })
         o.store.directory = how.directory + "/" + std::to_string(id);
     if constexpr (requires { o.store.direct_writes; }) o.store.direct_writes = how.direct_writes;
+    if constexpr (requires { o.store.inline_writes; }) o.store.inline_writes = how.inline_writes;
     // Soon the log is cut, and its files are used again.
     o.snapshot_log_bytes = skeleton::snapshot_bytes;
     change(o);

@@ -16,12 +16,14 @@ namespace bench_write_budget {
 // A write takes up to 37 and 10. On a slow disk, heartbeats add to that. Two more calls for each
 // sync would exceed the budget.
 constexpr double calls_max = 40;
-constexpr double waits_max = 12;
+constexpr double default_waits_max = 12;
+constexpr double inline_waits_max = 7.5;
 
-inline int run() {
+inline int run(bool inline_writes, double waits_max) {
     using namespace quorate_bench;
-    auto rounds = processes<quorate::default_policies>(
-        {.widths = std::vector<std::uint32_t>(15, 1), .per_point = std::chrono::milliseconds{200}});
+    auto rounds = processes<quorate::default_policies>({.widths = std::vector<std::uint32_t>(15, 1),
+                                                        .per_point = std::chrono::milliseconds{200},
+                                                        .inline_writes = inline_writes});
     auto const typical = median(rounds).each;
     // After a sync of 10 ms, a node uses the page cache, which has other counts.
     std::erase_if(rounds, [](point const& p) { return p.each.direct_syncs < 0.9 * p.each.syncs; });
@@ -32,12 +34,16 @@ inline int run() {
     }
     auto const each = median(rounds).each;
     std::printf(
-        "One write takes %.1f system calls (budget: %.0f), and a thread waits %.1f times "
+        "One %swrite takes %.1f system calls (budget: %.0f), and a thread waits %.1f times "
         "(budget: %.0f).\n",
-        each.calls, calls_max, each.waits, waits_max);
+        inline_writes ? "inline " : "", each.calls, calls_max, each.waits, waits_max);
     return each.calls <= calls_max && each.waits <= waits_max ? 0 : 1;
 }
 
 }  // namespace bench_write_budget
 
-int main() { return bench_write_budget::run(); }
+int main() {
+    using namespace bench_write_budget;
+    int const status = run(false, default_waits_max);
+    return status != 0 ? status : run(true, inline_waits_max);
+}

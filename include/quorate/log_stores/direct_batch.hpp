@@ -39,6 +39,9 @@ public:
     void keep_locked(typename Files::file const& lock) {
         if constexpr (requires { device_.keep_locked(lock); }) device_.keep_locked(lock);
     }
+    void use_inline_writes() {
+        if constexpr (requires { device_.use_inline_writes(); }) device_.use_inline_writes();
+    }
     /// Whether the system has refused the last attempt.
     bool is_refused() const { return refusals_ != 0; }
 

@@ -22,6 +22,7 @@ template <class Files>
 struct no_direct_queue {
     explicit no_direct_queue(Files const&) {}
     static void keep_locked(typename Files::file const&) {}
+    static void use_inline_writes() {}
     static bool is_refused() { return false; }
     static bool has_ended() { return true; }
     static failure finish(segment_writer<Files>&) { return {}; }
@@ -50,6 +51,10 @@ public:
     void keep_locked(typename Files::file const& lock) {
         for (auto& batch : batches_)
             if (batch) batch->keep_locked(lock);
+    }
+    void use_inline_writes() {
+        for (auto& batch : batches_)
+            if (batch) batch->use_inline_writes();
     }
     bool is_refused() const { return current().is_refused(); }
     bool has_ended() const { return current().has_ended(); }

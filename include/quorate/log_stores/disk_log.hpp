@@ -53,6 +53,9 @@ public:
           writer_{files, segment_bytes},
           direct_{files} {}
 
+    /// See wal_options::inline_writes.
+    void use_inline_writes() { direct_.use_inline_writes(); }
+
     /// Locks the directory, makes what it finds durable anew, and begins the segment of this start.
     failure open(open_request const& request, recovered_log& out) {
         if (failed_) return failed_;

@@ -96,7 +96,8 @@ concept files = std::copyable<F> && file_directory<F> && file_bytes<F>;
 /// the directory's lock before `prepare`, and that file stays open until `close`. If its signal
 /// may come too early, it has `has_ended()`, which is true if `collect` would not wait. If it has
 /// `release_lock()`, that is called when direct writes pause, with none in flight. If it has the
-/// static members `huge_page_bytes` and `use_huge_page(span)`, large batches get such a buffer.
+/// static members `huge_page_bytes` and `use_huge_page(span)`, large batches get such a buffer. If
+/// it has `use_inline_writes()`, that is called first if `submit` may wait for the file system.
 template <class F>
 concept direct_files =
     std::same_as<typename F::direct_writer::files, F> &&

@@ -148,6 +148,9 @@ public:
         return reads_flags_;
     }
 
+    /// From now on, `submit` starts each write in the calling thread, and may therefore wait for
+    /// the file system even with a signal.
+    void use_inline_writes() { is_inline_ = true; }
     /// Starts a write with RWF_DSYNC. Returns false if nothing was started. `bytes` and the
     /// descriptor must stay valid until `collect` or `close` returns.
     ///
@@ -212,7 +215,7 @@ private:
         request.operation = uring::write_operation;
         // Without a worker, the kernel tries the write in the calling thread. That thread then
         // waits for a stalled journal, and before Linux 6.12 for a frozen file system.
-        request.flags = signal < 0 ? std::uint8_t{0} : uring::in_worker;
+        request.flags = is_inline_ || signal < 0 ? std::uint8_t{0} : uring::in_worker;
         request.descriptor = descriptor;
         request.offset = offset;
         request.address = reinterpret_cast<std::uintptr_t>(bytes.data());
@@ -268,6 +271,7 @@ private:
     bool holds_lock_ = false;
     bool is_in_flight_ = false;
     bool reads_flags_ = false;
+    bool is_inline_ = false;
     uring::parameters layout_{};
     std::span<std::byte> rings_;        ///< shared with the kernel
     std::span<std::byte> submissions_;  ///< shared with the kernel

@@ -170,6 +170,7 @@ public:
 
     void keep_locked(file const& lock) { lock_ = lock.descriptor(); }
     void release_lock() { queue_.release_lock(); }
+    void use_inline_writes() { queue_.use_inline_writes(); }
     /// The file leaves the cache here at once, so that each write need not evict its own pages.
     bool prepare(file& f) {
         return (opening_of(f, this) || open_direct(f)) && queue_.open(lock_) &&

@@ -51,7 +51,9 @@ public:
           segment_bytes_{o.segment_bytes},
           writes_directly_{o.direct_writes},
           tail_{o.memory_bytes_max},
-          disk_{o.files, directory_, o.segment_bytes} {}
+          disk_{o.files, directory_, o.segment_bytes} {
+        if (o.inline_writes) disk_.use_inline_writes();
+    }
     // The destructor writes nothing. A record that was staged but not synced is lost, as in a
     // crash; writing it now could make an old vote durable after a newer one.
     wal(wal const&) = delete;

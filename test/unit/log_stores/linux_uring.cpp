@@ -61,7 +61,8 @@ void disable(int descriptor) {
 
 /// A real log whose last sync was a direct write.
 struct direct_log {
-    direct_log() {
+    explicit direct_log(bool inline_writes = false)
+        : log{{.directory = path, .inline_writes = inline_writes}} {
         BOOST_REQUIRE(!log.open(wal_test::make_it).second);
         for (bool is_direct = false; !is_direct || last < 2; log.end_sync()) {
             BOOST_REQUIRE(last < 100U);
@@ -78,7 +79,7 @@ struct direct_log {
     wal_test::temporary_directory directory;
     std::string path = directory.path() + "/log";
     owned_file signal{::eventfd(0, EFD_CLOEXEC), "signal"};
-    real_log log{{.directory = path}};
+    real_log log;
     std::uint64_t last = 0;
 };
 
@@ -194,6 +195,23 @@ BOOST_FIXTURE_TEST_CASE(both_the_descriptor_and_the_write_ask_for_a_sync, direct
     BOOST_TEST((request->rw_flags & RWF_DSYNC) != 0);
     // Without a worker of the kernel, a frozen file system would block the node's thread.
     BOOST_TEST((request->flags & IOSQE_ASYNC) != 0);
+}
+
+// (rule: durability-is-proven; rule: lock-outlasts-writes)
+BOOST_AUTO_TEST_CASE(an_inline_write_has_no_worker_but_is_synced_and_signalled_under_the_lock) {
+    direct_log const inline_log{true};
+    int const ring = descriptor_of("[io_uring]");
+    uring_tap::note_ring(ring);
+    auto const* const request = uring_tap::request_of(ring);
+    BOOST_REQUIRE(request != nullptr);
+    BOOST_TEST((request->flags & IOSQE_ASYNC) == 0);
+    BOOST_TEST((request->rw_flags & RWF_DSYNC) != 0);
+    ::pollfd ready{inline_log.signal.descriptor(), POLLIN, 0};
+    BOOST_TEST(::poll(&ready, 1, 60'000) == 1);
+    disable(descriptor_of("/log/lock"));
+    owned_file const other{::open((inline_log.path + "/lock").c_str(), O_RDONLY | O_CLOEXEC), {}};
+    BOOST_REQUIRE(other.descriptor() >= 0);
+    BOOST_TEST(::flock(other.descriptor(), LOCK_EX | LOCK_NB) != 0);
 }
 
 // Linux reports a failed writeback once for each opening of a file (rule: confirmed-or-synced).

@@ -114,6 +114,7 @@ struct process_options {
     node_id import_from{};
     bool replace_data = false;
     std::string cluster_name{};
+    bool inline_writes = false;
 
     /// `--autopilot --found LIST`: the command line is the same for all servers and all starts.
     bool starts_automatically() const { return autopilot && may_have_data; }
