@@ -5,8 +5,8 @@
 
     test/bench/run && python3 test/bench/report.py build/bench/run.txt
 
-The run needs the part throughput, the part open_loop, or both. The README's table also needs the
-part stock, with Aeron.
+The run needs any of the parts throughput, open_loop and long_links. The README's table also needs
+the part stock, with Aeron.
 """
 import json
 import math
@@ -16,10 +16,12 @@ import sys
 
 sys.dont_write_bytecode = True
 import latency_picture  # noqa: E402
+import regions_picture  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PICTURE = "doc/pictures/speed.svg"
 LATENCY_PICTURE = "doc/pictures/latency.svg"
+REGIONS_PICTURE = "doc/pictures/regions.svg"
 DURABLE = "3 nodes, WAL"
 MEMORY = "3 nodes, memory store"
 PEER = "cowsql/raft, on disk"
@@ -38,7 +40,7 @@ LINES = {  # in the picture: name there, colour, dashes
 
 
 def read(text: str, key: str) -> dict[str, dict[int, dict]]:
-    """The points that have this key ("in_flight" or "offered"), by subject and by its value."""
+    """The points that have this key, such as "in_flight", by subject and by its value."""
     points: dict[str, dict[int, dict]] = {}
     for start in re.finditer(r"(?m)^\[$", text):
         for p in json.JSONDecoder().raw_decode(text, start.start())[0]:
@@ -146,13 +148,13 @@ def main() -> None:
         sys.exit(__doc__)
     try:
         text = pathlib.Path(sys.argv[1]).read_text()
-        closed, offered = read(text, "in_flight"), read(text, "offered")
+        closed, offered, distant = (read(text, key) for key in ("in_flight", "offered", "request"))
     except (OSError, ValueError) as error:
         sys.exit(f"{sys.argv[1]}: {error}; give the output of test/bench/run")
     if closed.keys().isdisjoint(LINES):  # only the part stock
         closed = {}
-    if not closed and not offered:
-        sys.exit(f"{sys.argv[1]}: has no figures; run the part throughput or open_loop")
+    if not closed and not offered and not distant:
+        sys.exit(f"{sys.argv[1]}: has no figures; run the part throughput, open_loop or long_links")
     for points, needed in (closed, list(LINES)), (offered, [DURABLE, PEER]):
         missing = [name for name in needed if name not in points]
         if points and missing:
@@ -162,6 +164,8 @@ def main() -> None:
         write_throughput(closed)
     if offered:
         (ROOT / LATENCY_PICTURE).write_text(latency_picture.draw(offered[DURABLE], offered[PEER]))
+    if distant:
+        (ROOT / REGIONS_PICTURE).write_text(regions_picture.draw(distant))
 
 
 if __name__ == "__main__":

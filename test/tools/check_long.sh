@@ -353,7 +353,7 @@ run_bench() { # 40: the benchmarks build, and watches, imports and deadlines mee
     built demo stock bench_keyed_stock && check test/bench/watches.py $demo
     check packages_install notes && built demo notes && check test/bench/importing.py $demo
     local etcd=$PWD/build/bench/etcd
-    etcd_install "$etcd" || { skip etcd "micromamba cannot install it" && etcd=; }
+    etcd_install "$etcd" || { skip etcd "Go cannot build it" && etcd=; }
     built demo bench_deadlines locks &&
         check test/bench/deadlines.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
 }

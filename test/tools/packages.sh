@@ -114,10 +114,13 @@ z3_install() {
         --only-binary :all: --target "$z3_folder" "z3-solver==$z3_release"
 }
 
-etcd_install() { # etcd_install PREFIX: the benchmarks compare with PREFIX/bin/etcd
-    [ -x "$1/bin/etcd" ] ||
-        micromamba create --yes --quiet --prefix "$1" --override-channels -c conda-forge etcd
-}
+etcd_install() ( # etcd_install PREFIX: the benchmarks compare with PREFIX/bin/etcd; needs Go
+    local release=3.7.4 module=go.etcd.io/etcd/server/v3
+    if [[ $("$1/bin/etcd" --version 2>/dev/null) = *" $release"* ]]; then return; fi
+    # `go install` refuses a module that has replace directives.
+    mkdir -p "$1/bin" && cd "$1" && echo "module etcd" >go.mod &&
+        go get "$module@v$release" && go build -buildvcs=false -o bin/etcd "$module"
+)
 
 # The release is fixed, because it decides which versions of Kubernetes are known.
 kubernetes_validate_folder=${packages_beside%/*}/kubernetes-validate-1.37.0

@@ -25,6 +25,7 @@ another folder:
     ln -s ../../support/cluster test/servers/NAME/
 
 faults.py and relay.py have the faults, and test/servers/faults/run shows how to use each.
+network.py has long links for benchmarks.
 
 Ports stay reserved until the script ends. Its processes, mounts and temporary folders end with it,
 also if it is killed. Every failed check raises AssertionError."""
@@ -35,6 +36,7 @@ from .faults import (LoopDisk, SmallDisk, blocked_port, can_cut_power, crash_loo
                      isolate, paused)
 from .load import Load, stock_load
 from .manual import ROOT, blocks_of, released_tree, run_page, run_script, with_reserved_ports
+from .network import Network
 from .ports import endpoint, is_listening, reserve_address, reserve_port
 from .processes import Process, execute, run, spawn, temporary_folder
 from .programs import HOST, KV, LIVE_COUNTER, SERVE, SHARD_SERVER, WITNESS, Program
@@ -43,9 +45,9 @@ from .server import Server
 
 __all__ = [
     "ADD", "HOST", "IDS", "KV", "LEFT", "LIVE_COUNTER", "PATIENCE", "ROOT", "SERVE", "SHARD_SERVER",
-    "WITNESS", "Answer", "Client", "Cluster", "Json", "Load", "LoopDisk", "Process", "Program",
-    "Redis", "Relay", "Server", "SmallDisk", "Stream", "ask", "blocked_port", "blocks_of",
-    "can_cut_power", "crash_loop", "cut_power", "endpoint", "execute", "expect", "is_listening",
-    "isolate", "paused", "released_tree", "reserve_address", "reserve_port", "run", "run_page",
-    "run_script", "run_unittests", "skip", "skip_all", "spawn", "stock_load", "temporary_folder",
-    "until", "with_reserved_ports", "write_access_file"]
+    "WITNESS", "Answer", "Client", "Cluster", "Json", "Load", "LoopDisk", "Network", "Process",
+    "Program", "Redis", "Relay", "Server", "SmallDisk", "Stream", "ask", "blocked_port",
+    "blocks_of", "can_cut_power", "crash_loop", "cut_power", "endpoint", "execute", "expect",
+    "is_listening", "isolate", "paused", "released_tree", "reserve_address", "reserve_port", "run",
+    "run_page", "run_script", "run_unittests", "skip", "skip_all", "spawn", "stock_load",
+    "temporary_folder", "until", "with_reserved_ports", "write_access_file"]

@@ -1,0 +1,80 @@
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Clusters of stock and of etcd with one interface, for long_links.py. Server 1 leads."""
+import base64
+import pathlib
+
+from cluster import ADD, LEFT, Client, Cluster, Json, Network, Server, until
+from service import ETCD
+
+
+def post(client: Client, path: str, body: object) -> Json:
+    status, answer = client.send(path, body).receive()
+    assert status == 200, f"{path}: status {status}: {answer}"
+    return answer
+
+
+def encoded(text: str) -> str:
+    return base64.b64encode(text.encode()).decode()
+
+
+class Stock(Cluster):
+    def __init__(self, programs: pathlib.Path, size: int, parent: str) -> None:
+        super().__init__(programs / "stock", "--trust-network", ids=range(1, size + 1),
+                         quoratectl=programs / "quoratectl", parent=parent)
+
+    def start_in(self, network: Network) -> None:
+        network.place(self)
+        self.bootstrap().lead(self[1])
+
+    def write(self, client: Client, key: str = "nail", size: int = 0) -> None:
+        post(client, ADD[0], {"article": key + "x" * size, "count": 1})
+
+    def read(self, client: Client) -> None:
+        post(client, *LEFT)
+
+    def applied(self, server: Server) -> int:
+        return int(server.status().get("applied", 0))
+
+    def compact(self, client: Client) -> None:
+        """Afterwards, a member that has been down needs a snapshot."""
+        for _ in range(2):  # the log goes back to the older of two snapshots
+            self.write(client)
+            self.ctl("snapshot", at=[1])
+
+
+class Etcd(Cluster):
+    COMPACTION_INTERVAL = 100  # entries
+
+    def __init__(self, program: str, size: int, parent: str) -> None:
+        super().__init__(program, "--snapshot-catchup-entries", 10, ids=range(1, size + 1),
+                         program=ETCD, parent=parent)
+
+    @staticmethod
+    def status(server: Server) -> Json:
+        return server.ask("/v3/maintenance/status", {})[1]
+
+    def start_in(self, network: Network) -> None:
+        network.place(self)
+        self.add_flags("--initial-cluster", ",".join(f"n{s.id}=http://{s.peer}" for s in self))
+        self.bootstrap()
+        first = self.status(self[1])["header"]["member_id"]
+
+        def leads() -> bool:
+            for server in self:  # only the leader accepts it
+                server.ask("/v3/maintenance/transfer-leadership", {"targetID": first})
+            return all(self.status(server).get("leader") == first for server in self)
+        until("server 1 of etcd leads", leads)
+
+    def write(self, client: Client, key: str = "nail", size: int = 0) -> None:
+        post(client, "/v3/kv/put", {"key": encoded(key), "value": encoded("x" * size)})
+
+    def read(self, client: Client) -> None:
+        post(client, "/v3/kv/range", {"key": encoded("nail")})
+
+    def applied(self, server: Server) -> int:
+        return int(self.status(server).get("raftAppliedIndex", 0))
+
+    def compact(self, client: Client) -> None:
+        for _ in range(2 * self.COMPACTION_INTERVAL):
+            self.write(client)

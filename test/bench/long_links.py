@@ -1,0 +1,234 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Measures latencies and rates over delayed links, with default options (doc/speed.md).
+
+The subjects take turns within each round, and a ratio is the median of the rounds' ratios. Needs
+Linux, root and iproute2. Exits with 3 if a target is missed."""
+import argparse
+import asyncio
+import contextlib
+import functools
+import json
+import pathlib
+import statistics
+import sys
+import tempfile
+import time
+from collections.abc import Callable, Mapping
+
+from cluster import (ADD, Client, Cluster, Network, Server, endpoint, isolate, skip, skip_all,
+                     until)
+from distant_clusters import Etcd, Stock
+
+Subject = Stock | Etcd
+Rounds = dict[str, list[float]]  # by subject
+
+ROUND_TRIP = 100  # ms, between three nodes
+REGIONS = {1: "eu", 2: "eu", 3: "us", 4: "us", 5: "asia"}  # the five nodes of doc/choosing.md
+DISTANCES = {"eu us": 80, "asia eu": 160, "asia us": 120}  # ms; 1 within a region
+SYSTEMS = {  # with the nearest commit quorum of the leader
+    "Majority": ("3 of (a,b,c,d,e)", {1, 2, 3}),
+    "Commit 2, elect 4": ("commit 2 of (a,b,c,d,e) elect 4 of (a,b,c,d,e)", {1, 2}),
+    "Two of three regions": ("2 of (2 of (a,b), 2 of (c,d), e)", {1, 2, 3, 4})}
+REQUESTS = {"Write at the leader": ("write", 1), "Read at the leader": ("read", 1),
+            "Read at a follower": ("read", 3)}
+STATE_VALUES, STATE_VALUE_BYTES = 256, 500_000
+BULK_WIDTH, BULK_BYTES, BULK_SECONDS = 512, 16_000, 4
+
+
+def between_regions(a: int, b: int) -> float:
+    return DISTANCES.get(" ".join(sorted([REGIONS[a], REGIONS[b]])), 1)
+
+
+def milliseconds(c: Subject, request: str) -> float:
+    """The median of three requests, which leaves out the time to connect."""
+    operation, id = REQUESTS[request]
+    times = []
+    with contextlib.closing(Client(c[id].at)) as client:
+        for _ in range(3):
+            began = time.monotonic()
+            getattr(c, operation)(client)
+            times.append(1000 * (time.monotonic() - began))
+    return statistics.median(times)
+
+
+def snapshot_rate(c: Subject, network: Network) -> float:
+    """In MB/s, from a tenth to nine tenths of the state, without the server's start and load."""
+    with contextlib.closing(Client(c[1].at)) as client:
+        c.compact(client)
+    goal, before = c.applied(c[1]), network.bytes_delivered(1, 3)
+    size = STATE_VALUES * STATE_VALUE_BYTES
+
+    def arrival(part: float) -> float:
+        until("the snapshot arrives", lambda: network.bytes_delivered(1, 3) - before >= part * size,
+              pause=0.01)
+        return time.monotonic()
+    c[3].start()
+    began, ended = arrival(0.1), arrival(0.9)
+    until("the snapshot is loaded", lambda: c.applied(c[3]) >= goal)
+    c[3].kill()
+    sent = network.bytes_delivered(1, 3) - before
+    assert sent < 1.1 * size, f"{sent} bytes were sent for a state of {size}"
+    return 0.8 * size / (ended - began) / 1e6
+
+
+def bulk_rate(leader: Callable[[], Server], path: str, fields: object) -> float:
+    """In MB/s. The first half of the time does not count, because TCP starts slowly."""
+    at, body = leader().at, json.dumps(fields)
+    request = (f"POST {path} HTTP/1.1\r\nHost: {at}\r\nContent-Type: application/json\r\n"
+               f"Content-Length: {len(body)}\r\n\r\n{body}").encode()
+    end = time.monotonic() + BULK_SECONDS
+
+    async def write() -> int:
+        reader, writer = await asyncio.open_connection(*endpoint(at))
+        count = 0
+        while time.monotonic() < end:
+            writer.write(request)
+            head = await reader.readuntil(b"\r\n\r\n")
+            answer = await reader.readexactly(int(head.split(b"Content-Length:")[1].split()[0]))
+            assert head.startswith(b"HTTP/1.1 200"), head + answer
+            count += 0 < end - time.monotonic() < BULK_SECONDS / 2
+        writer.close()
+        return count
+
+    async def write_all() -> int:
+        return sum(await asyncio.gather(*(write() for _ in range(BULK_WIDTH))))
+    return asyncio.run(asyncio.wait_for(write_all(), 60)) * BULK_BYTES / (BULK_SECONDS / 2) / 1e6
+
+
+def group_leader(hosts: Cluster) -> Server:
+    return until("the group has a leader", lambda: next(
+        (host for host in hosts if host.get("/v1/groups/1/status").get("role") == "leader"), None))
+
+
+class Benchmark:
+    PARTS = ("systems", "latency", "snapshot", "bulk")
+
+    def __init__(self, given: argparse.Namespace) -> None:
+        self.given = given
+        self.releases = {"quorate": given.programs}
+        if given.baseline:
+            self.releases["baseline"] = given.baseline
+        self.network = Network(len(REGIONS))
+        self.clusters = contextlib.ExitStack()  # of the current part
+        self.shortfalls: list[str] = []
+        self.points: list[dict[str, object]] = []  # for report.py
+
+    def run(self, part: str) -> None:
+        self.network.set_round_trips(lambda *_: 0)
+        with self.clusters:
+            getattr(self, part)()
+
+    def start(self, size: int, with_etcd: bool = True) -> dict[str, Subject]:
+        subjects: dict[str, Subject] = {name: Stock(programs, size, self.given.dir)
+                                        for name, programs in self.releases.items()}
+        if with_etcd and self.given.etcd:
+            subjects["etcd"] = Etcd(self.given.etcd, size, self.given.dir)
+        for c in subjects.values():
+            self.clusters.push(c)
+            c.start_in(self.network)
+        return subjects
+
+    def in_turns(self, title: str, measures: Mapping[str, Callable[[], float]]) -> Rounds:
+        rounds: Rounds = {name: [] for name in measures}
+        for _ in range(self.given.rounds):
+            for name, measure in measures.items():
+                rounds[name].append(measure())
+        print(title)
+        for name, values in rounds.items():
+            print(f"  {name:16}{statistics.median(values):7.1f}  "
+                  f"({min(values):.1f} to {max(values):.1f})", flush=True)
+        return rounds
+
+    def time_request(self, title: str, subjects: dict[str, Subject], request: str) -> Rounds:
+        return self.in_turns(f"{title}: {request}, ms", {
+            name: functools.partial(milliseconds, c, request) for name, c in subjects.items()})
+
+    def judge(self, what: str, ours: list[float], others: list[float], target: float) -> None:
+        ratio = statistics.median(a / b for a, b in zip(ours, others, strict=True))
+        line = f"  {what}: {ratio:.2f} (target: at least {target})"
+        print(line)
+        if ratio < target:
+            self.shortfalls.append(line)
+
+    def systems(self) -> None:
+        """The limit is one round trip from the request's node to a commit quorum."""
+        subjects = self.start(len(REGIONS))
+        self.network.set_round_trips(between_regions)
+        for title, (system, quorum) in SYSTEMS.items():
+            if title != "Majority":
+                subjects.pop("etcd", None)
+                for c in subjects.values():
+                    c.ctl("system", system)
+            for request, (_, id) in REQUESTS.items():
+                rounds = self.time_request(title, subjects, request)
+                self.points.append({
+                    "what": title, "request": request,
+                    "limit": max(between_regions(id, member) for member in quorum),
+                    **{name: statistics.median(times) for name, times in rounds.items()}})
+
+    def latency(self) -> None:
+        subjects = self.start(3)
+        self.network.set_round_trips(lambda *_: ROUND_TRIP)
+        for request in REQUESTS:
+            times = self.time_request("Three nodes", subjects, request)["quorate"]
+            self.judge(f"a round trip / {request.lower()}", [ROUND_TRIP] * len(times), times, 0.9)
+
+    def snapshot(self) -> None:
+        subjects = self.start(3)
+        for c in subjects.values():
+            c[3].kill()
+            with contextlib.closing(Client(c[1].at)) as client:
+                for key in range(STATE_VALUES):
+                    c.write(client, str(key), STATE_VALUE_BYTES)
+        self.network.set_round_trips(lambda *link: ROUND_TRIP if 3 in link else 0)
+        rounds = self.in_turns("Snapshot transfer, MB/s", {
+            name: functools.partial(snapshot_rate, c, self.network)
+            for name, c in subjects.items()})
+        if "etcd" in rounds:
+            self.judge("snapshot of quorate / etcd", rounds["quorate"], rounds["etcd"], 0.8)
+
+    def bulk(self) -> None:
+        value = "x" * BULK_BYTES
+        measures = {}
+        for name, nodes in self.start(3, with_etcd=False).items():
+            hosts = self.clusters.enter_context(Cluster(
+                self.releases[name] / "shard_server", "--trust-network", parent=self.given.dir))
+            self.network.place(hosts)
+            for host in hosts:
+                host.start("--found", hosts.members(), "--create", 1, "--stable-after", 2000)
+            hosts.await_ready()
+            measures[f"{name} node"] = functools.partial(
+                bulk_rate, nodes.leader, ADD[0], {"article": value, "count": 1})
+            measures[f"{name} host"] = functools.partial(
+                bulk_rate, functools.partial(group_leader, hosts), "/v1/groups/1/commands/put",
+                {"key": "nail", "value": value})
+        self.network.set_round_trips(lambda *_: ROUND_TRIP)
+        rounds = self.in_turns(f"Writes of {BULK_BYTES:,} bytes to one group, MB/s", measures)
+        self.judge("writes of a host / a node", rounds["quorate host"], rounds["quorate node"], 0.9)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("programs", type=pathlib.Path, help="has stock, shard_server, quoratectl")
+    parser.add_argument("--baseline", type=pathlib.Path, help="the same of an earlier release")
+    parser.add_argument("--etcd", help="the path of etcd 3.6 or later")
+    parser.add_argument("--dir", default=tempfile.gettempdir(), help="the directory for the logs")
+    parser.add_argument("--rounds", type=int, default=7)
+    parser.add_argument("--only", nargs="+", choices=Benchmark.PARTS, default=Benchmark.PARTS)
+    given = parser.parse_args()
+    if not Network.is_possible() or not isolate():
+        skip_all("delayed links, which need /dev/net/tun and network namespaces; run as root")
+    if not given.etcd:
+        skip("the comparison with etcd: --etcd is not given")
+    benchmark = Benchmark(given)
+    for part in given.only:
+        benchmark.run(part)
+    print("\nShort of its target:", *benchmark.shortfalls or ["  nothing"], sep="\n")
+    print("\n[\n  " + ",\n  ".join(map(json.dumps, benchmark.points)) + "\n]")
+    sys.exit(3 if benchmark.shortfalls else 0)
+
+
+if __name__ == "__main__":
+    main()
