@@ -145,11 +145,21 @@ class Checker:
         m = self.m
         if r not in self.answers:
             return
-        index = self.of_length[min(max(self.answers[r], 1), len(self.of_length))]
         newest = max(map(m.last_commit, self.terms), key=m.length.__getitem__, default=m.root)
-        m.do(spec.begin_read, r, t, index, newest)
-        m.do(spec.confirm_read, r, m.leader(t))
+        m.do(spec.begin_read, r, t, newest)
         self.open_reads.append(r)
+
+    def on_request(self, r: Read, n: Node) -> None:
+        if r in self.answers:
+            self.m.do(spec.confirm_read, r, n)
+
+    def on_arrive(self, r: Read) -> None:
+        """If a repeated request got several answers, the lowest must do for its first arrival."""
+        m = self.m
+        if r in self.answers and not m.has_index(r):
+            index = self.of_length[min(max(self.answers[r], 1), len(self.of_length))]
+            m.do(spec.index_read, r, index)
+            m.do(spec.confirm_read, r, m.leader(m.read_term(r)))
 
     def on_confirm(self, n: Node, t: Term) -> None:
         m = self.m

@@ -84,6 +84,8 @@ public:
         auto const* const beat = std::get_if<quorate::messages::heartbeat_reply>(&m.body);
         if (beat && beat->follower_term <= m.term)
             out.line("confirm", {out.node(m.from), m.term.value});
+        if (auto const* const ask = std::get_if<quorate::messages::read_index>(&m.body))
+            out.line("request", {ask->number, out.node(m.from)});
         auto const* const read = std::get_if<quorate::messages::read_index_reply>(&m.body);
         if (read && read->error == quorate::errc::ok)
             out.line("answer", {read->number, read->index.value});
@@ -180,8 +182,11 @@ private:
         if (fate != 0) transit.erase(transit.begin() + static_cast<std::ptrdiff_t>(which));
         auto const side = [&](quorate::member_id m) { return partition_ >> m.id.value & 1U; };
         auto& to = at(packet.message.to.id);
-        if (fate != 1 && to.core && side(packet.message.from) == side(to.self))
-            act(to).receive(packet, now_);
+        if (fate == 1 || !to.core || side(packet.message.from) != side(to.self)) return;
+        if (auto const* const ask =
+                std::get_if<quorate::messages::read_index>(&packet.message.body))
+            host_.out.line("arrive", {ask->number});
+        act(to).receive(packet, now_);
     }
     quorate::core::sequence make_durable(node& n, std::size_t writes) {
         quorate::core::sequence done;
@@ -210,6 +215,7 @@ private:
         auto const what = dice_.below(16);
         if (what < 2) {
             host_.out.line("read", {++reads_, n.core->current_term().value});
+            if (leads) host_.out.line("arrive", {reads_});
             act(n).read(reads_, now_);
         } else if (what < 3) {
             act(n).compact(std::nullopt, now_);

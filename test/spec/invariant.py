@@ -99,7 +99,10 @@ def invariant(m: Model) -> dict[str, bool]:
         # A read's index is high enough unless a later leader has committed; and then no quorum
         # confirms the read.
         "reads": m.all(lambda r: implies(m.begun(r), both(
-            m.elected(m.read_term(r)), either(m.must_see(r) == m.root, m.committed(m.must_see(r))),
+            m.elected(m.read_term(r)),
+            either(m.must_see(r) == m.root, m.committed(m.must_see(r)))))),
+        "read indexes": m.all(lambda r: implies(m.has_index(r), both(
+            m.begun(r),
             implies(m.not_after(term(m.must_see(r)), m.read_term(r)),
                     m.no_longer(m.must_see(r), m.read_index(r)))))),
         "confirmations": m.all(lambda r, n: implies(m.confirmed(r, n), m.begun(r))),
@@ -107,5 +110,5 @@ def invariant(m: Model) -> dict[str, bool]:
             both(m.confirmed(r, n), prefix(e, m.must_see(r)), m.member(n, m.voters(term(e)))),
             m.not_after(term(e), m.read_term(r)))),
         "releases": m.all(lambda r: implies(m.released(r), both(
-            m.begun(r), m.not_after(term(m.must_see(r)), m.read_term(r))))),
+            m.has_index(r), m.not_after(term(m.must_see(r)), m.read_term(r))))),
     }

@@ -27,12 +27,14 @@ REFUSALS = {
     "install_by_what_was_offered": "install_snapshot: install-replaces-the-log",
     "commit_min_last_index": "apply: commit-covers-what-was-checked",
     "repair_ends_on_arrival": "end_repair: lost-log-has-no-vote: the goal is reached",
-    "readindex_no_term_check": "begin_read: read-waits-for-own-term",
+    "readindex_no_term_check": "index_read: read-waits-for-own-term",
     "deposed_leader_is_confirmed": "confirm_read: the node knows no later term",
     "read_local": "release_read: read-round-comes-after",
+    "any_request_is_a_quorum": "release_read: read-round-comes-after",
+    "read_joins_a_sent_request": "release_read: the read has an index",
 }
-# The disk takes the first of these steps. Any leader may take the second, so it cannot be wrong.
-WITHOUT_MUTANT = {"lose_entries", "report_loss"}
+# A disk and a client take the first two steps. Any leader may take the third, so it is never wrong.
+WITHOUT_MUTANT = {"lose_entries", "begin_read", "report_loss"}
 
 
 def first_refusal(program: str, mutant: str, refusal: str) -> int | None:

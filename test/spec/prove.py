@@ -28,7 +28,8 @@ NEEDS = {
     "holders": ["acks"],
     "commits rise": ["last commits", "commits"],
     "changes": ["commits rise"],
-    "reads": ["commits rise", "completeness"],
+    "read indexes": ["reads", "commits rise", "completeness"],
+    "releases": ["read indexes"],
     "later voters refuse": ["confirmations", "reads", "votes", "voters", "commits", "leader logs"],
 }
 
@@ -163,7 +164,8 @@ class Proof:
         def refute(e: Log, *supposed: Fact) -> list[Fact]:
             u = m.term(e)
             x, y = m.leader_log(t), m.log_at_election(u)
-            facts = [*self.order, *guards, at("reads", r), at("leaders", t), at("leaders", u)]
+            facts = [*self.order, *guards, at("reads", r), at("read indexes", r),
+                     at("leaders", t), at("leaders", u)]
             facts.append(self.kernel.prove(f"{name}, the logs", both(
                 m.before(t, u), m.elected(u), m.prefix(e, seen), m.not_after(m.term(y), t),
                 m.created(x), m.created(y), m.not_after(m.term(x), t)),
@@ -197,7 +199,7 @@ class Proof:
     def axioms_for(self, name: str) -> list[Fact]:
         if name in ("commits", "changes", "gates"):
             return self.basics
-        return self.order + (self.axioms["lengths"] if name == "reads" else [])
+        return self.order + (self.axioms["lengths"] if name == "read indexes" else [])
 
     def start(self, facts: list[Fact]) -> Hints:
         return lambda name: [*facts, *self.axioms["terms"], *self.axioms["logs"]]
@@ -210,7 +212,7 @@ class Proof:
             "agreement": self.of("applied", "commits agree"),
             "leaders hold the commands": self.of("winners", "no witness leads", "blanks"),
             "reads are fresh": [*self.of("applied", "commits agree", "reads", "releases"),
-                                *self.axioms["lengths"]],
+                                self.known["read indexes"], *self.axioms["lengths"]],
         }[name]
 
 

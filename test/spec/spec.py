@@ -76,6 +76,7 @@ class Variables:
     # Reads.
     begun: Callable[[Read], bool]
     read_term: Callable[[Read], Term]
+    has_index: Callable[[Read], bool]
     read_index: Callable[[Read], Log]  # only its length matters
     must_see: Callable[[Read], Log]  # any entry that was committed before the read began
     confirmed: Callable[[Read, Node], bool]
@@ -123,7 +124,7 @@ def initially(m: Model) -> list[bool]:
                                 no(m.won(n, t)), no(m.has_goal(n, t)))),
         m.all(lambda t: both(no(m.elected(t)), m.last_commit(t) == m.root)),
         m.all(lambda e: both(no(m.committed(e)), no(m.applied(e)))),
-        m.all(lambda r: both(no(m.begun(r)), no(m.released(r)))),
+        m.all(lambda r: both(no(m.begun(r)), no(m.has_index(r)), no(m.released(r)))),
         m.all(lambda r, n: no(m.confirmed(r, n))),
     ]
 
@@ -279,22 +280,31 @@ def end_repair(m: Model, n: Node) -> None:
 
 # Linearizable reads -------------------------------------------------------------------------------
 
-def begin_read(m: Model, r: Read, t: Term, x: Log, e: Log) -> None:
-    """The leader of t, perhaps deposed, gives r the length of x as its read index. The theorem
-    about reads holds for every choice of e."""
+def begin_read(m: Model, r: Read, t: Term, e: Log) -> None:
+    """A client asks the leader of t, perhaps deposed, or one of its followers. The theorem about
+    reads holds for every choice of e."""
     m.require("the read is new", no(m.begun(r)))
     m.require("the term has a leader", m.elected(t))
     m.require("the entry is committed", either(e == m.root, m.committed(e)))
-    m.require("read-waits-for-own-term", m.no_longer(m.log_at_election(t), x))
-    m.require("read-waits-for-own-term: the commit index", m.no_longer(m.last_commit(t), x))
     m.assign(m.begun, r, to=True)
     m.assign(m.read_term, r, to=t)
-    m.assign(m.read_index, r, to=x)
     m.assign(m.must_see, r, to=e)
 
 
+def index_read(m: Model, r: Read, x: Log) -> None:
+    """r reaches the leader, which gives it the length of x as its read index. A follower's request
+    may arrive after any delay, and more than once."""
+    t = m.read_term(r)
+    m.require("read-round-comes-after: so does the index", m.begun(r))
+    m.require("read-waits-for-own-term", m.no_longer(m.log_at_election(t), x))
+    m.require("read-waits-for-own-term: the commit index", m.no_longer(m.last_commit(t), x))
+    m.assign(m.has_index, r, to=True)
+    m.assign(m.read_index, r, to=x)
+
+
 def confirm_read(m: Model, r: Read, n: Node) -> None:
-    """n answers a heartbeat. The leader's term need not be durable at n yet."""
+    """n answers a heartbeat, or sends the request for r's index. So r need not have an index yet.
+    Nor need the leader's term be durable at n, or the log of n be intact."""
     m.require("read-round-comes-after", m.begun(r))
     m.require("the node knows no later term", m.not_after(m.current_term(n), m.read_term(r)))
     m.assign(m.confirmed, r, n, to=True)
@@ -303,7 +313,7 @@ def confirm_read(m: Model, r: Read, n: Node) -> None:
 def release_read(m: Model, r: Read, q: Nodes) -> None:
     """From now on, any node that has applied its log up to the read index may answer r."""
     c = m.config(m.leader_log(m.read_term(r)))
-    m.require("the read has begun", m.begun(r))
+    m.require("the read has an index", m.has_index(r))
     m.require("reads-meet-every-election", m.commits(c, q))
     m.require("read-round-comes-after", m.everyone(q, lambda n: m.confirmed(r, n)))
     m.assign(m.released, r, to=True)
@@ -311,7 +321,8 @@ def release_read(m: Model, r: Read, q: Nodes) -> None:
 
 ACTIONS: list[Callable[..., None]] = [
     enter_term, vote, become_leader, append, reconfigure, commit, store, truncate, install_snapshot,
-    apply, lose_entries, report_loss, end_repair, begin_read, confirm_read, release_read]
+    apply, lose_entries, report_loss, end_repair, begin_read, index_read, confirm_read,
+    release_read]
 
 # The proof fails without any one guard (prove.py --without-each-guard), except for the following.
 # These three only say what their action is, and none of them is a rule that the core could drop.

@@ -20,7 +20,7 @@ from invariant import invariant
 from kernel import Expression, Fact, Formulas, Kernel, NotProved, fresh
 from logic import Log, Node
 from spec import (append, apply, become_leader, begin_read, commit, confirm_read, end_repair,
-                  enter_term, install_snapshot, lose_entries, reconfigure, release_read,
+                  enter_term, index_read, install_snapshot, lose_entries, reconfigure, release_read,
                   report_loss, store, truncate, vote)
 
 Step: TypeAlias = tuple[Any, ...]  # an action and its arguments
@@ -96,10 +96,10 @@ EXAMPLE: list[Step] = [
     (commit, B, SECOND, nodes(1, 2)), (install_snapshot, 3, B, SECOND, SECOND),
     # Node 1 repairs its log.
     (lose_entries, 1, ROOT), (report_loss, 1, B), (store, 1, SECOND), (end_repair, 1),
-    # Node 3 is removed, and a read follows.
+    # Node 3 is removed, and node 1 asks the leader for a read index.
     (reconfigure, B, CHANGE), (store, 1, CHANGE), (store, 2, CHANGE),
     (commit, B, CHANGE, nodes(1, 2)), (apply, CHANGE, CHANGE),
-    (begin_read, 0, B, CHANGE, CHANGE), (confirm_read, 0, 1), (confirm_read, 0, 2),
+    (begin_read, 0, B, CHANGE), (confirm_read, 0, 1), (index_read, 0, CHANGE), (confirm_read, 0, 2),
     (release_read, 0, nodes(1, 2))]
 
 # For each theorem, a run that breaks it once one guard is ignored.
@@ -117,7 +117,8 @@ COUNTEREXAMPLES: dict[str, tuple[str, list[Step]]] = {
         *FIRST_COMMIT, (enter_term, 3, A), (store, 3, FIRST), (enter_term, 3, C), (vote, 3, 3),
         (enter_term, 2, C), (vote, 2, 3), (become_leader, 3, C, FIRST, nodes(2, 3))]),
     "reads are fresh": ("read-round-comes-after", [
-        *EXAMPLE, (begin_read, 1, A, FIRST, CHANGE), (release_read, 1, nodes(1, 2))]),
+        *EXAMPLE, (begin_read, 1, A, CHANGE), (index_read, 1, FIRST),
+        (release_read, 1, nodes(1, 2))]),
 }
 
 
@@ -156,6 +157,20 @@ class Specification(unittest.TestCase):
                 m.do(*step)
             self.assertIn(theorem, false_claims(spec.theorems(m)))
 
+    def test_a_read_that_joins_a_sent_request_can_be_stale(self) -> None:
+        """Node 2 asks node 1, and then replaces it. The read begins after the next commit."""
+        m = Example(sequential=True, ignored="read-round-comes-after")
+        steps: list[Step] = [
+            (confirm_read, 0, 2), *FIRST_COMMIT, *VOTES_FOR_2,
+            (become_leader, 2, B, FIRST, nodes(2, 3)), (append, B, SECOND), (store, 2, SECOND),
+            (store, 3, SECOND), (commit, B, SECOND, nodes(2, 3)), (begin_read, 0, A, SECOND),
+            (index_read, 0, FIRST), (confirm_read, 0, 1)]
+        for step in steps:
+            m.do(*step)
+        m.ignored = ""
+        m.do(release_read, 0, nodes(1, 2))
+        self.assertEqual(false_claims(spec.theorems(m)), ["reads are fresh"])
+
     def test_python_decides_no_condition(self) -> None:
         """Python takes the formula `x == y` for false, so z3 would read another specification."""
         tree = ast.parse(pathlib.Path(spec.__file__).read_text())
@@ -178,11 +193,12 @@ class Specification(unittest.TestCase):
         self.assertEqual(spec.NOT_NEEDED.keys() - guards, set())
 
 
-# Node 1 commits an entry and answers a read. Then node 2 repairs its log.
+# Node 1 commits an entry and answers its own read and one of node 3. Then node 2 repairs its log.
 TRACE = """run 1 1 1; node 1 0; node 2 0; node 3 0
 entry 0 1; numbers 1 1 2 2 3 3; commit_quorums 6 10 12; election_quorums 6 10 12
 entry 0 2; entry 0 3; disk 1 2 1 0 0 0; disk 2 2 1 0 0 0; win 1 2 0; append 2 1
-disk 1 2 1 1 0 0; disk 2 2 1 1 0 0; commit 2 1; apply 1; read 1 2; confirm 2 2; answer 1 2
+disk 1 2 1 1 0 0; disk 2 2 1 1 0 0; commit 2 1; apply 1
+read 1 2; confirm 2 2; arrive 1; answer 1 2; read 2 2; request 2 3; arrive 2; answer 2 2
 loss 2 0; disk 2 2 1 0 1 0; report 2 2; disk 2 2 1 1 1 0; disk 2 2 1 1 0 0; end"""
 # A part of that trace, what replaces it, and the refusal.
 CORRUPTIONS = [
@@ -191,7 +207,13 @@ CORRUPTIONS = [
     ("disk 2 2 1 1 0 0; commit", "commit", "commit: promise-after-durable: a quorum has stored it"),
     ("commit 2 1;", "", "apply: commit-covers-what-was-checked"),
     ("read 1 2; confirm 2 2", "confirm 2 2; read 1 2", "release_read: read-round-comes-after"),
-    ("answer 1 2", "answer 1 1", "begin_read: read-waits-for-own-term: the commit index"),
+    ("answer 1 2", "answer 1 1", "index_read: read-waits-for-own-term: the commit index"),
+    ("read 2 2", "read 2 3", "begin_read: the term has a leader"),
+    ("request 2 3;", "", "release_read: read-round-comes-after"),
+    ("read 2 2; request 2 3", "request 2 3; read 2 2", "confirm_read: read-round-comes-after"),
+    ("read 2 2", "disk 3 3 0 0 0 0; read 2 2", "confirm_read: the node knows no later term"),
+    ("read 2 2", "arrive 2; read 2 2", "index_read: read-round-comes-after: so does the index"),
+    ("arrive 2;", "", "release_read: the read has an index"),
     ("apply 1", "disk 2 2 3 1 0 0", "vote: vote-once-per-term"),
     ("apply 1", "disk 2 2 0 1 0 0", "vote-once-per-term: the disk keeps its vote"),
     ("apply 1", "disk 2 2 1 1 1 0", "only a loss begins a repair"),

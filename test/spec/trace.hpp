@@ -33,6 +33,8 @@
 ///     commit TERM LOG               the leader has committed; only if SEES_COMMITS
 ///     apply LOG                     some node's commit index has risen
 ///     read READ TERM                a client asks a node that is in this term
+///     request READ NODE             that node asks its leader for the read index
+///     arrive READ                   the read or its request reaches the leader
 ///     confirm NODE TERM             the node answers a heartbeat as a follower of that term
 ///     answer READ INDEX
 ///     end [FAILURE]

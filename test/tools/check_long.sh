@@ -103,7 +103,7 @@ run_exhaustive() { # 50: all interleavings within larger bounds
 }
 
 traces_of_cores() { follows_spec $demo/spec_cores "$1" 10000; } # traces_of_cores FIRST_SEED
-traces_of_nodes() { follows_spec $demo/spec_nodes "$1" 500 {begin,confirm,release}_read; }
+traces_of_nodes() { follows_spec $demo/spec_nodes "$1" 500 {begin,index,confirm,release}_read; }
 run_proof() { # 45: the proof with other seeds and without each guard, and 21,000 traces
     local seed
     for seed in 1 2 3 4 5 6 7 8; do check test/spec/run --seed $seed; done
@@ -114,8 +114,8 @@ run_proof() { # 45: the proof with other seeds and without each guard, and 21,00
 
 raw_seeds() { QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) $demo/raw_runs; }
 raw_traces() { # raw_traces FIRST_SEED
-    follows_spec $demo/raw_runs "$1" 1000 {begin,confirm,release}_read lose_entries report_loss \
-        end_repair
+    follows_spec $demo/raw_runs "$1" 1000 {begin,index,confirm,release}_read lose_entries \
+        report_loss end_repair
 }
 run_raw_nodes() { # 10: raw nodes with 20,000 seeds, and the traces of 2,000 more
     built demo raw_runs || return
