@@ -123,7 +123,7 @@ struct peer {
     /// refusal of an earlier request says nothing about this probe (Z22).
     std::uint64_t probe_from = 1;
     std::uint64_t round = 0;  ///< the newest read round that it answered; <= the leader's
-    /// The commit index that was sent to it last. If it should know a higher one, it is told.
+    /// The highest commit index that was sent to it. If it should know a higher one, it is told.
     log_index told_commit;
     decided_requests reads;               ///< its requests for a read index
     inflight_window inflight;             ///< what is on its way in replicate mode; else empty

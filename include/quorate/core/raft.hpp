@@ -227,7 +227,8 @@ public:
     }
 
     /// Asks for a read index. The answer comes as effects::reads with this token; a refusal
-    /// (no_leader, queue_full) comes at once. Tokens must differ within a run of this node.
+    /// (no_leader, queue_full) comes at once. Tokens must differ within a run of this node. The
+    /// index is good only for reads that began before this call (rule: read-round-comes-after).
     void read(std::uint64_t token, instant now, effects& out) {
         checked_step const step{s_};
         s_.now = now;

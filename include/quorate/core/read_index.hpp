@@ -28,6 +28,10 @@
 /// a client chose twice could be confirmed by answers to an earlier read
 /// (rule: read-round-comes-after; Z43).
 ///
+/// A follower's request shows what its answer to a round would show: it knew no later term after
+/// the read began. So the follower counts at once, and no round is needed if it and the leader are
+/// a commit quorum. The request may be of any age, and therefore confirms no read but its own.
+///
 /// Any set that meets every election quorum would do; as long as the newest configuration may not
 /// be committed, it must also meet those of the configuration before. A change keeps that for each
 /// commit quorum of the newest configuration, so a commit quorum is asked for. The dual of a
@@ -74,14 +78,25 @@ bool reads_alone(state<Rules>& s, effects& out) {
     }
 }
 
+/// Whether the follower that asked for this read completes a commit quorum with the leader and the
+/// members that have answered the read's round. A member in repair counts: it has kept its term.
+template <class Rules>
+bool is_confirmed_with_origin(state<Rules> const& s, leader const& l, waiting_read const& r) {
+    auto const confirms = [&](std::size_t at) {
+        return s.is_self(at) || s.voters.members()[at] == r.origin || r.round <= l.peers[at].round;
+    };
+    return r.origin && s.voters.commits(confirms);
+}
+
 /// Gives a read its index and its round, or refuses it if too many wait.
 template <class Rules>
 void take_read(state<Rules>& s, leader& l, waiting_read r, effects& out) {
     r.index = std::max(s.commit, l.blank);
-    if (reads_alone(s, out)) return answer_read(s, r, errc::ok, out);
+    r.round = l.round + 1;
+    if (reads_alone(s, out) || is_confirmed_with_origin(s, l, r))
+        return answer_read(s, r, errc::ok, out);
     if (l.reads.size() >= s.options.pending_reads_max)
         return answer_read(s, r, errc::queue_full, out);
-    r.round = l.round + 1;
     l.round_wanted = true;
     l.reads.push_back(std::move(r));
 }
@@ -109,6 +124,18 @@ void release_reads(state<Rules>& s, leader& l, effects& out) {
     while (!l.reads.empty() && l.reads.front().round <= confirmed) {
         answer_read(s, l.reads.front(), errc::ok, out);
         l.reads.pop_front();
+    }
+}
+
+/// A member has answered the rounds in (after, upto]. Answers those of their reads that lack only
+/// the answer of the follower that asked, which may be far away.
+template <class Rules>
+void release_follower_reads(state<Rules>& s, leader& l, std::uint64_t after, std::uint64_t upto,
+                            effects& out) {
+    for (std::size_t i = 0; i < l.reads.size() && l.reads[i].round <= upto;) {
+        if (after < l.reads[i].round && is_confirmed_with_origin(s, l, l.reads[i]))
+            answer_read(s, l.reads.take(i), errc::ok, out);
+        else ++i;
     }
 }
 
@@ -165,18 +192,26 @@ void on(state<Rules>& s, message const& m, messages::read_index const& ask, effe
     take_read(s, *l, {ask.number, 0, {}, m.from, m.start}, out);
 }
 
+/// Commits up to a read index if this log shows that it is the leader's commit index. The append
+/// with that commit index may be queued after large entries (rule: commit-covers-what-was-checked).
+template <class Rules>
+void commit_read_index(state<Rules>& s, log_index index) {
+    auto const is_from_leader = [&](log_index i) { return s.log.term_at(i) == s.ballot.term; };
+    // The leader's first entry is a read index even before it commits.
+    if (s.commit < index && is_from_leader(index) && is_from_leader(index - 1)) s.commit = index;
+}
+
 template <class Rules>
 void on(state<Rules>& s, message const& m, messages::read_index_reply const& answer, effects& out) {
     // The answer is to an earlier start of this node, or from another leader
     // (rule: answer-names-its-request; Z65).
     if (m.start != s.start || m.term != s.ballot.term) return;
     // The answers of one leader come in any order. A read that has expired is not here any more.
-    for (auto kept = s.asked_reads.size(); kept != 0; --kept) {
-        auto const read = s.asked_reads.front();
-        s.asked_reads.pop_front();
-        if (read.token == answer.number)
-            out.reads.push_back({read.token, answer.error, answer.index});
-        else s.asked_reads.push_back(read);
+    for (std::size_t i = 0; i < s.asked_reads.size(); ++i) {
+        if (s.asked_reads[i].token != answer.number) continue;
+        if (answer.error == errc::ok) commit_read_index(s, answer.index);
+        out.reads.push_back({s.asked_reads.take(i).token, answer.error, answer.index});
+        return;
     }
 }
 

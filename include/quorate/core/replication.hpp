@@ -29,8 +29,8 @@ void send_heartbeat(state<Rules>& s, leader& l, std::size_t at, effects& out) {
     auto& p = l.peers[at];
     // Never beyond what this follower is known to hold. Behind that it may hold entries of an
     // earlier leader, and would commit them (rule: commit-covers-what-was-checked; Z16).
-    p.told_commit = std::min(s.commit, p.match);
-    messages::heartbeat beat{p.session, l.round, p.told_commit};
+    messages::heartbeat beat{p.session, l.round, std::min(s.commit, p.match)};
+    p.told_commit = std::max(p.told_commit, beat.commit);
     if constexpr (can_rest<Rules>)
         beat.rests = s.rest.round != 0 && (p.is_caught_up(s.log.last_index()) || p.has_slow_disk);
     out.messages.push_back(request(s, s.voters.members()[at], beat));
@@ -90,8 +90,25 @@ void ask_peer(state<Rules>& s, leader& l, std::size_t at, effects& out) {
     else send_probe(s, l, at, out);
 }
 
+/// The highest commit index that this follower can be told now. It covers the entries in flight,
+/// unless the follower's disk is full or slow: an append could then end the follower's rest.
+template <class Rules>
+log_index commit_for(state<Rules> const& s, peer const& p) {
+    bool const takes_append = !p.is_spared && !p.has_slow_disk && s.log.base().index < p.next;
+    return std::min(s.commit, takes_append ? p.next - 1 : p.match);
+}
+
+/// Sends a commit index without entries. A heartbeat may name only acknowledged entries. An empty
+/// append may name all that were sent (rule: commit-needs-no-acknowledgement).
+template <class Rules>
+void send_commit(state<Rules>& s, leader& l, std::size_t at, effects& out) {
+    auto const& p = l.peers[at];
+    if (p.match < commit_for(s, p)) send_probe(s, l, at, out);
+    else send_heartbeat(s, l, at, out);
+}
+
 /// Asks for as many entries as the follower's window allows. If there are none to send, and the
-/// follower should know a higher commit index, a heartbeat tells it, unless that may wait.
+/// follower should know a higher commit index, it is told, unless that may wait.
 template <class Rules>
 void replicate_to(state<Rules>& s, leader& l, std::size_t at, bool commit_may_wait, effects& out) {
     auto& p = l.peers[at];
@@ -107,9 +124,9 @@ void replicate_to(state<Rules>& s, leader& l, std::size_t at, bool commit_may_wa
                                     s.options.inflight_bytes_max - p.inflight.bytes());
         out.loads.push_back({s.voters.members()[at], s.ballot.term, p.session, p.next,
                              static_cast<std::uint32_t>(entries), bytes});
-    } else if (p.told_commit < std::min(s.commit, p.match)) {
+    } else if (p.told_commit < commit_for(s, p)) {
         if (commit_may_wait) out.commit_waits = true;
-        else send_heartbeat(s, l, at, out);
+        else send_commit(s, l, at, out);
     }
 }
 
@@ -270,6 +287,7 @@ void on(state<Rules>& s, message const& m, messages::heartbeat_reply const& answ
     // Only this round confirms the reads before it (rule: read-round-comes-after).
     if (!p || l->round < answer.round) return;
     begin_repair(s, *l, *p, answer.repairs);
+    auto const round_before = p->round;
     p->round = std::max(p->round, answer.round);
     s.voters.note_rise(l->round_gate, position_of(*l, *p), p->round);
     lean_if_answered(s, *l);
@@ -280,6 +298,7 @@ void on(state<Rules>& s, message const& m, messages::heartbeat_reply const& answ
         out.saved = {m.from, answer.state};
     }
     release_reads(s, *l, out);
+    release_follower_reads(s, *l, round_before, p->round, out);
 }
 
 /// A peer says how far it is with a snapshot. It gets on as long as that rises, and it may be one

@@ -188,15 +188,28 @@ void note_slow_disks(state<Rules>& s, F is_slow) {
     if (has_changed) review_rest(s);
 }
 
+/// The member that accepts an append with this message; null for any other message.
+template <class Rules>
+peer const* acknowledging_peer(state<Rules> const& s, leader const& l, message const& m) {
+    auto const* const answer = std::get_if<messages::append_reply>(&m.body);
+    auto const at = answer && answer->accepted ? s.voters.position(m.from) : std::nullopt;
+    return at ? &l.peers[*at] : nullptr;
+}
+
 /// Whether a slow member acknowledges entries, and has been sent all others. One sync releases the
 /// acknowledgements of many groups, which must not all wake.
 template <class Rules>
 bool is_late_acknowledgement(state<Rules> const& s, leader const& l, message const& m) {
-    auto const* const answer = std::get_if<messages::append_reply>(&m.body);
-    auto const at = answer && answer->accepted ? s.voters.position(m.from) : std::nullopt;
-    if (!at) return false;
-    auto const& p = l.peers[*at];
-    return p.has_slow_disk && p.mode == peer_mode::replicate && s.log.last_index() < p.next;
+    auto const* const p = acknowledging_peer(s, l, m);
+    return p && p->has_slow_disk && p->mode == peer_mode::replicate && s.log.last_index() < p->next;
+}
+
+/// Whether a member that holds the whole log answers an append that preceded the announcement of
+/// rest, such as the empty one with the last commit index.
+template <class Rules>
+bool is_repeated_acknowledgement(state<Rules> const& s, leader const& l, message const& m) {
+    auto const* const p = acknowledging_peer(s, l, m);
+    return p && p->is_caught_up(s.log.last_index()) && p->round < s.rest.round;
 }
 
 /// Whether the message is a routine answer to a heartbeat. A late answer to an earlier round is
@@ -282,7 +295,7 @@ template <class Rules>
 bool is_woken_by(state<Rules> const& s, message const& m) {
     if (auto const* const l = std::get_if<leader>(&s.office))
         return s.rest.phase != rest_phase::awake && !is_expected_answer(s, *l, m) &&
-               !is_late_acknowledgement(s, *l, m);
+               !is_late_acknowledgement(s, *l, m) && !is_repeated_acknowledgement(s, *l, m);
     if (auto const* const ask = std::get_if<messages::pre_vote>(&m.body))
         return is_resting(s) || is_better_candidate(s, m.from, ask->last);
     return std::holds_alternative<messages::vote>(m.body) ||

@@ -48,6 +48,14 @@ public:
         step();
         return value;
     }
+    /// Removes and returns element `i`, in time proportional to `i`. Precondition: i < size().
+    T take(std::size_t i) {
+        assert(i < size());
+        T taken = std::move((*this)[i]);
+        for (; i != 0; --i) (*this)[i] = std::move((*this)[i - 1]);
+        pop_front();
+        return taken;
+    }
     void clear() {
         while (!empty()) pop_front();
         first_ = 0;

@@ -61,7 +61,7 @@ BOOST_AUTO_TEST_CASE(a_read_does_not_use_the_answer_to_an_earlier_read) {
     cluster c;
     c.bootstrap();
     BOOST_REQUIRE(!c[3].raft->read(1, c.now));
-    c.run(4);
+    c.run(2);
     auto const answer = c.wire;
     c[3].is_cut_off = true;
     c.write("a");

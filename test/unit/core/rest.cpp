@@ -76,6 +76,24 @@ BOOST_AUTO_TEST_CASE(an_idle_group_has_one_timer_in_sixty_timeouts_and_stays_at_
     BOOST_TEST(g.sent == 10U * 3 * 2);
 }
 
+BOOST_AUTO_TEST_CASE(the_answer_to_a_commit_index_does_not_delay_the_rest) {
+    idle_group g;
+    g.wake(g.head);
+    g.run(beat - std::chrono::milliseconds{3});  // the timer runs while the commit index travels
+    g.propose(g.head);
+    BOOST_TEST(g.comes_to_rest(beat / 2));
+    BOOST_TEST(g.sent == 3U * 2 * 2);  // the entry, the commit index and the announcement
+}
+
+BOOST_AUTO_TEST_CASE(a_member_with_a_slow_disk_gets_no_empty_append) {
+    idle_group g;
+    g.at(g.second).syncs = false;
+    g.mark_slow(g.second);
+    g.propose(g.head);
+    g.run(beat / 2);
+    BOOST_TEST(g.sent == 4U + 1);
+}
+
 BOOST_AUTO_TEST_CASE(a_group_rests_soon_after_a_write_even_with_a_member_down) {
     for (bool const is_one_down : {false, true}) {
         idle_group g;
