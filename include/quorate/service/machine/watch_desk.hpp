@@ -61,7 +61,7 @@ public:
                     "the client"};
         query_bytes_ += m.query.size();
         auto& at = nodes_[node.identity()];
-        if (!at) at = std::make_shared<watched_node>(std::move(node));
+        if (!at) at = std::make_shared<watched_node>(std::move(node), budget_);
         at->watches.insert(id);
         if (calls_->machine().query_keys) set_keys(*at, id, m.query);
         if (deadline != clock::time_point::max()) deadlines_.emplace(deadline, id);
@@ -111,7 +111,7 @@ private:
 
     /// Exists while the node has watches.
     struct watched_node : std::enable_shared_from_this<watched_node> {
-        explicit watched_node(node_calls n) : node{std::move(n)} {}
+        watched_node(node_calls n, watch_budget& budget) : node{std::move(n)}, schedule{budget} {}
 
         node_calls node;
         std::set<std::uint64_t> watches;
@@ -307,6 +307,7 @@ private:
     std::shared_ptr<call_desk> calls_;
     server_limits limits_;
     watch_pace pace_;
+    watch_budget budget_;
     std::map<void const*, std::shared_ptr<watched_node>> nodes_;  ///< by identity
     node_queue due_;  ///< the nodes whose schedule may have a step, by its time
     std::map<std::uint64_t, watch> watches_;

@@ -34,7 +34,7 @@ public:
     /// One of those queries has ended, after it kept its machine busy for so long.
     void answered(watch_schedule::duration took, time_point now) {
         if (unanswered_ != 0) --unanswered_;
-        pause_until_ = std::max(pause_until_, now) + 9 * took;
+        pause_until_ = std::max(pause_until_, now - watch_budget::credit_max) + 10 * took;
     }
 
 private:

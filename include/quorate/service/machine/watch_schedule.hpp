@@ -20,18 +20,41 @@
 
 namespace quorate::inline v1::service {
 
-/// Decides when the queries of one node's watches are asked again. After the state has changed, a
-/// round asks every watch whose answer is older, or only those that share a key with the change.
-/// Rounds are at least 50 ms apart (rule: watches-are-paced). Pure.
-class watch_schedule {
+/// Pays with pauses for the work around the queries of watches, which is spread over threads and
+/// cannot be timed. Each price is about ten times the CPU time. All nodes of a port share one
+/// budget, or else each group of a host could take a tenth (rule: watches-are-paced). Pure.
+class watch_budget {
 public:
     using time_point = std::chrono::steady_clock::time_point;
     using duration = std::chrono::steady_clock::duration;
-    static constexpr std::chrono::milliseconds round_interval{50};
+    static constexpr std::chrono::microseconds report_price{250};  ///< of a wait for changes
+    static constexpr std::chrono::microseconds round_price{500};   ///< including that wait
+    static constexpr std::chrono::microseconds query_price{30};
+    /// Idle time pays in advance, up to this much, so that a short burst needs no pause.
+    static constexpr std::chrono::milliseconds credit_max{20};
+    static constexpr std::chrono::milliseconds pause_max{50};
+
+    /// Returns when all work so far is paid for, which may be in the past.
+    time_point charge(duration price, time_point now) {
+        paid_at_ = std::min(std::max(paid_at_, now - credit_max) + price, now + pause_max);
+        return paid_at_;
+    }
+
+private:
+    time_point paid_at_ = time_point::min();
+};
+
+/// Decides when the queries of one node's watches are asked again. After the state has changed, a
+/// round asks every watch whose answer is older, or only those that share a key with the change.
+/// The next round waits until the budget has paid for this one. Pure.
+class watch_schedule {
+public:
+    using time_point = watch_budget::time_point;
+    using duration = watch_budget::duration;
     static constexpr std::size_t slice_max = 32;  ///< watches that are asked at once
     static constexpr std::size_t keys_max = 16;   ///< a watch with more depends on all keys
-    /// After changes that concern no watch, so that a busy node reports many at once.
-    static constexpr std::chrono::milliseconds quiet_interval{5};
+    /// The longest pause after changes that concern no watch.
+    static constexpr std::chrono::milliseconds quiet_pause_max{5};
     /// If the reports of changed keys lag by more, asking all watches catches up.
     static constexpr std::chrono::milliseconds lag_max{250};
 
@@ -41,6 +64,9 @@ public:
         std::optional<time_point> wake_at{};
         std::optional<log_index> await_change_after{};  ///< and report it to `changed`
     };
+
+    /// The budget must outlive this object.
+    explicit watch_schedule(watch_budget& budget) : budget_{budget} {}
 
     /// Call it once for each watch of a machine that names keys. Without keys, the watch depends
     /// on all of them.
@@ -68,8 +94,10 @@ public:
     }
     /// A read of `step::ask` has ended, or was cancelled.
     void answered(std::uint64_t id, time_point now) {
-        if (asked_.erase(id) != 0 && asked_.empty() && round_.empty())
-            pause_until_ = now + round_interval;
+        if (asked_.erase(id) == 0) return;
+        budget_.charge(watch_budget::query_price, now);
+        if (asked_.empty() && round_.empty())
+            pause_until_ = budget_.charge(watch_budget::round_price, now);
     }
     /// The wait for a change has ended, with the state at this index.
     void changed(log_index upto) {
@@ -92,7 +120,9 @@ public:
         std::ranges::sort(keys);
         keys.erase(std::unique(keys.begin(), keys.end()), keys.end());
         for (auto const key : keys) mark_stale(key);
-        if (stale_.empty()) pause_until_ = std::max(pause_until_, now + quiet_interval);
+        if (!stale_.empty()) return;
+        auto const paid_at = budget_.charge(watch_budget::report_price, now);
+        pause_until_ = std::max(pause_until_, std::min(paid_at, now + quiet_pause_max));
     }
     /// The same if those entries have changed no answer.
     void skipped(log_index upto) {
@@ -139,6 +169,7 @@ private:
         stale_.clear();
     }
 
+    watch_budget& budget_;
     std::map<std::uint64_t, log_index> read_at_;
     std::vector<std::uint64_t> round_;  ///< not asked yet
     std::set<std::uint64_t> asked_;

@@ -17,10 +17,38 @@ using ids = std::vector<std::uint64_t>;
 
 namespace {
 constexpr watch_schedule::time_point start{1h};
+
+/// Counts the rounds of one second. Each group has so many watches, and a write in each `period`.
+/// With `has_other_keys`, no write concerns a watch, and it counts the reports of changes instead.
+int rounds_in_a_second(std::size_t groups, std::uint64_t watches, watch_schedule::duration period,
+                       bool has_other_keys = false) {
+    watch_budget budget;
+    std::vector<watch_schedule> all(groups, watch_schedule{budget});
+    quorate::log_index at{1};
+    for (auto& s : all)
+        for (std::uint64_t id = 1; id <= watches; ++id) s.unchanged(id, at);
+    int rounds = 0;
+    for (auto now = start; now < start + 1s; now += period) {
+        at = next(at);
+        for (auto& s : all) {
+            if (s.next(now).wake_at) continue;
+            ++rounds;
+            if (has_other_keys) s.changed(at, {}, at, now);
+            else s.changed(at);
+            for (auto step = s.next(now); !step.ask.empty(); step = s.next(now))
+                for (auto const id : step.ask) {
+                    s.answered(id, now);
+                    s.unchanged(id, at);
+                }
+        }
+    }
+    return rounds;
 }
+}  // namespace
 
 BOOST_AUTO_TEST_CASE(a_change_asks_the_watches_that_have_not_seen_it) {
-    watch_schedule s;
+    watch_budget budget;
+    watch_schedule s{budget};
     BOOST_TEST(!s.next(start).await_change_after);
     s.unchanged(1, {5});
     s.unchanged(2, {9});
@@ -38,31 +66,56 @@ BOOST_AUTO_TEST_CASE(a_change_asks_the_watches_that_have_not_seen_it) {
 
 // (rule: watches-miss-no-change)
 BOOST_AUTO_TEST_CASE(a_watch_that_arrives_with_an_older_answer_is_asked_again) {
-    watch_schedule s;
+    watch_budget budget;
+    watch_schedule s{budget};
     s.unchanged(1, {10});
     BOOST_TEST(s.next(start).await_change_after.value().value == 10U);
     s.unchanged(2, {9});  // entry 10 has changed its answer, and no further entry will come
     BOOST_TEST(s.next(start).ask == ids{2});
 }
 
-// (rule: watches-are-paced)
-BOOST_AUTO_TEST_CASE(rounds_are_50_ms_apart) {
-    watch_schedule s;
+BOOST_AUTO_TEST_CASE(cheap_rounds_follow_each_write_at_once) {
+    BOOST_TEST(rounds_in_a_second(1, 2, 1ms) == 1000);
+    BOOST_TEST(rounds_in_a_second(1, 100, 5ms) == 200);
+    BOOST_TEST(rounds_in_a_second(1, 3000, 500us, true) == 2000);
+    BOOST_TEST(rounds_in_a_second(20, 1, 20ms) == 20 * 50);
+}
+
+BOOST_AUTO_TEST_CASE(a_short_burst_needs_no_pause) {
+    watch_budget budget;
+    watch_schedule s{budget};
+    watch_pace pace;
     s.unchanged(1, {1});
-    s.changed({2});
-    BOOST_TEST(s.next(start).ask == ids{1});
-    s.changed({3});
-    BOOST_TEST(s.next(start).ask.empty());
-    s.answered(1, start);
-    s.unchanged(1, {2});
-    auto const early = s.next(start + 49ms);
-    BOOST_TEST((early.ask.empty() && early.wake_at == start + 50ms));
-    BOOST_TEST(s.next(start + 50ms).ask == ids{1});
+    for (std::uint64_t index = 2; index < 20; ++index) {
+        s.changed({index});
+        BOOST_TEST((pace.next_turn() <= start));
+        BOOST_TEST(s.next(start).ask == ids{1});
+        BOOST_TEST(s.next(start).ask.empty());
+        s.answered(1, start);
+        pace.answered(10us, start);
+        s.unchanged(1, {index});
+    }
+}
+
+// (rule: watches-are-paced)
+BOOST_AUTO_TEST_CASE(rounds_are_paced_by_their_cost) {
+    BOOST_TEST(rounds_in_a_second(1, 1, 100us) <= 2000);
+    BOOST_TEST(rounds_in_a_second(1, 1, 100us, true) <= 4100);
+    BOOST_TEST(rounds_in_a_second(1, 100, 1ms) <= 300);
+    BOOST_TEST(rounds_in_a_second(1, 3000, 1ms) == 20);
+}
+
+// (rule: watches-are-paced)
+BOOST_AUTO_TEST_CASE(busy_groups_share_one_budget_and_none_starves) {
+    BOOST_TEST(rounds_in_a_second(20, 1, 1ms) <= 2000);
+    auto const rounds = rounds_in_a_second(1000, 1, 5ms);
+    BOOST_TEST((20 * 1000 <= rounds && rounds <= 22 * 1000), rounds);
 }
 
 // (rule: watches-are-paced)
 BOOST_AUTO_TEST_CASE(slow_queries_get_a_tenth_of_the_time) {
-    watch_schedule s;
+    watch_budget budget;
+    watch_schedule s{budget};
     watch_pace pace;
     for (std::uint64_t id = 1; id <= 1000; ++id) s.unchanged(id, {1});
     s.changed({2});
@@ -85,7 +138,7 @@ BOOST_AUTO_TEST_CASE(slow_queries_get_a_tenth_of_the_time) {
         }
     }
     BOOST_TEST(asked.size() == 900U);
-    BOOST_TEST((8500ms < now - start && now - start <= 9000ms));
+    BOOST_TEST((8900ms < now - start && now - start <= 9400ms));
     BOOST_TEST(s.next(now + 1s).await_change_after.value().value == 2U);
 }
 
@@ -102,7 +155,8 @@ BOOST_AUTO_TEST_CASE(groups_share_one_slice_and_do_not_wait_long_for_a_stalled_o
 }
 
 BOOST_AUTO_TEST_CASE(a_change_of_keys_asks_only_their_watches) {
-    watch_schedule s;
+    watch_budget budget;
+    watch_schedule s{budget};
     for (std::uint64_t id = 1; id <= 9000; ++id) {
         s.set_keys(id, ids{id, id + 10'000});
         s.unchanged(id, {1});
@@ -122,7 +176,8 @@ BOOST_AUTO_TEST_CASE(a_change_of_keys_asks_only_their_watches) {
 }
 
 BOOST_AUTO_TEST_CASE(changed_keys_that_lag_ask_all_watches_and_skip_ahead) {
-    watch_schedule s;
+    watch_budget budget;
+    watch_schedule s{budget};
     s.set_keys(1, ids{1});
     s.unchanged(1, {1});
     s.next(start);
