@@ -81,6 +81,7 @@ set(parts library/crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/
     unit/machines/session_records.cpp unit/node/session_window.cpp
     unit/service/admin/group_removal.cpp unit/service/admin/status_page.cpp
     unit/service/client/address_book.cpp unit/service/client/outcome.cpp
+    unit/service/client/nearby_router.cpp
     unit/service/client/groups.cpp unit/service/client/protocol.cpp unit/service/client/trust.cpp
     unit/transports/accepted_list.cpp unit/transports/frame.cpp unit/transports/handshake.cpp
     unit/transports/route.cpp

@@ -62,6 +62,7 @@ public:
             quorate::client_options o{.servers = {address_of(any_node())}};
             if (dice_.chance(1, 2)) o.servers.push_back(address_of(any_node()));
             o.use_sessions = p != 0;
+            o.read_nearby = dice_.chance(1, 2);
             o.writes_in_flight = 1U << dice_.below(7);
             programs_.push_back({{o, {}, dice_()}, o.use_sessions, o.writes_in_flight == 1});
             for (int i = 0; i != (has_hosts ? 4 : 1); ++i) add_user(programs_.back());

@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <quorate/core/ring.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/errc.hpp>
@@ -14,6 +15,7 @@
 #include <quorate/node/retry.hpp>
 #include <quorate/node/session_window.hpp>
 #include <quorate/service/client/call_table.hpp>
+#include <quorate/service/client/nearby_router.hpp>
 #include <quorate/service/client/options.hpp>
 #include <quorate/service/client/refusal.hpp>
 #include <quorate/service/client/request_table.hpp>
@@ -41,11 +43,15 @@ struct send_turn {
     bool is_doubtful = false;  ///< it is shared, and the group's replica there is not ready
     bool may_write = true;
     bool in_session = false;
+    call_lane lane = call_lane::current;
+    log_position seen{};  ///< by the client
+    std::optional<duration>
+        distance{};              ///< the round trip to the current server, for the nearby lane
     bool was_held_back = false;  ///< set if there was no room for a further request
 };
 
 /// Decides which requests a client sends for its calls, which of them it repeats, and how each call
-/// ends. All its requests in flight belong to one connection. Pure; not thread-safe.
+/// ends. The requests in flight of each lane belong to one connection. Pure; not thread-safe.
 class call_queue {
 public:
     /// The tables are shared with other clients. Neither they nor this object may move.
@@ -55,21 +61,25 @@ public:
           requests_{requests},
           account_{self},
           window_{o.writes_in_flight},
-          writes_max_{o.writes_in_flight} {}
+          writes_max_{o.writes_in_flight},
+          reads_nearby_{o.read_nearby} {}
 
     call_account const& account() const { return account_; }
     bool has_calls() const { return account_.pending != 0; }
     bool has_writes() const { return account_.writes != 0; }
     /// Whether all its calls are watches that wait at the server.
     bool only_watches() const { return account_.pending <= watches_in_flight_; }
-    bool has_requests() const { return own_requests_.size != 0; }
+    bool has_requests() const { return current_.requests.size + nearby_.requests.size != 0; }
+    bool has_unsent_nearby() const { return !nearby_.ready.empty(); }
     bool has_writes_in_flight() const { return writes_in_flight_ != 0; }
     session_id session() const { return window_.session(); }
 
     /// Precondition: the call table has no `refusal` for it.
     call_id add(client_call const& c) {
         auto const id = calls_.add(account_, c);
-        enqueue(c.kind == call_kind::write ? writes_ : ready_, id);
+        if (reads_nearby_ && needs_no_leader(c)) calls_.pending(id)->lane = call_lane::nearby;
+        if (c.kind == call_kind::write) enqueue(writes_, id);
+        else make_ready(id);
         next_scan_ = std::min(next_scan_, c.deadline);
         return id;
     }
@@ -97,35 +107,55 @@ public:
             }
             if (c.paused_until <= time.now()) {
                 c.paused_until = instant::max();
-                enqueue(ready_, id);
+                make_ready(id);
             }
             next_scan_ = std::min({next_scan_, c.deadline, c.paused_until});
         });
         next_scan_ = std::max(next_scan_, time.now() + scan_pause);
         time.has_come(next_scan_);
     }
+    /// Whether a nearby member is late with a read. Such reads change to the current lane, so the
+    /// caller must `leave` the nearby one.
+    bool take_late_reads(wake_time& time) {
+        if (nearby_.reads == 0 || !time.has_come(next_late_)) return false;
+        next_late_ = instant::max();
+        bool is_late = false;
+        requests_.for_each(nearby_.requests, [&](std::uint64_t, sent_request const& r) {
+            auto* const c = calls_.pending(r.call);
+            if (!c) return;
+            if (time.has_come(c->late_at)) {
+                c->lane = call_lane::current;
+                is_late = true;
+            } else next_late_ = std::min(next_late_, c->late_at);
+        });
+        return is_late;
+    }
 
     /// Frees what a burst of calls has left. Precondition: no call is pending.
     void shrink() {
         if (!std::exchange(has_grown_, false)) return;
-        writes_ = ready_ = {};
+        writes_ = current_.ready = nearby_.ready = {};
         if (window_calls_.empty()) window_calls_ = {};
-        cancelled_.shrink_to_fit();
+        current_.cancelled.shrink_to_fit();
+        nearby_.cancelled.shrink_to_fit();
         window_.shrink_to_fit();
         has_grown_ = !window_.is_idle();
     }
 
-    void send_cancels(server_link& link, group_id group) {
-        for (auto const number : cancelled_) link.send(number, cancel_message{}, group);
-        cancelled_.clear();
+    void send_cancels(call_lane lane, server_link& link, group_id group) {
+        auto& cancelled = state_of(lane).cancelled;
+        for (auto const number : cancelled) link.send(number, cancel_message{}, group);
+        cancelled.clear();
     }
-    /// Sends the requests that may be sent now.
+    /// Sends the requests of the turn's lane that may be sent now.
     void send(send_turn& turn, wake_time& time) {
-        while (!ready_.empty() && has_room(turn, request_use::read)) {
-            auto const* const c = calls_.pending(ready_.front());
+        auto& ready = state_of(turn.lane).ready;
+        while (!ready.empty() && has_room(turn, request_use::read)) {
+            auto* const c = calls_.pending(ready.front());
             bool const is_write = c && c->kind == call_kind::write;
             if (is_write && !(turn.may_write && has_room(turn, request_use::write))) break;
-            auto const id = ready_.take_front();
+            auto const id = ready.take_front();
+            if (c && reads_nearby_ && c->kind == call_kind::read) prepare_read(*c, turn, time);
             if (c) send_call(turn, id);
         }
         if (turn.may_write && turn.in_session) send_session_writes(turn, time);
@@ -138,8 +168,21 @@ public:
         if (reply.error == errc::ok) last_rejection_ = errc::ok;
         else if (is_temporary(reply.error)) last_rejection_ = reply.error;
         if (r.attempt.serial != 0) take_session_reply(r, reply, now);
-        else if (reply.error == errc::ok) end_call(r.call, {}, reply.value);
+        else if (reply.error == errc::ok) take_value(r.call, reply);
         else take_error(r.call, reply.error, error_of(reply), now);
+    }
+    /// Takes an error from another member than the current server, and repeats the call. Only the
+    /// current server can fail it, since that member may be older or lag. Returns whether the
+    /// member cannot serve calls for now.
+    bool take_nearby_error(std::uint64_t number, errc e) {
+        auto const id = take_request(number).call;
+        auto* const c = calls_.pending(id);
+        if (!c) return false;
+        bool const is_unfit = is_temporary(e) || e == errc::wrong_group;
+        // A watch may last for days, so it stays in its lane, and returns with it.
+        if (c->kind == call_kind::read || !is_unfit) c->lane = call_lane::current;
+        make_ready(id);
+        return is_unfit;
     }
     /// Takes a reply that was too large to read. Only a result or an answer can be large.
     void take_oversized(std::uint64_t number, instant now) {
@@ -149,18 +192,19 @@ public:
                              e, "the reply exceeds answer_bytes_max; raise that client option"));
         take_reply(number, {}, now);
     }
-    /// Stops waiting for the requests in flight. `link` is their connection, unless it ended.
-    void leave(server_link* link, group_id group, instant now) {
-        cancelled_.clear();
+    /// Stops waiting for a lane's requests in flight. `link` is their connection, unless it ended.
+    void leave(call_lane lane, server_link* link, group_id group, instant now) {
+        auto& left = state_of(lane);
+        left.cancelled.clear();
         last_rejection_ = errc::ok;
         error_code lost;
-        requests_.for_each(own_requests_, [&](std::uint64_t number, sent_request const& sent) {
+        requests_.for_each(left.requests, [&](std::uint64_t number, sent_request const& sent) {
             auto const r = sent;
             forget(r);
-            requests_.abandon(own_requests_, number, link != nullptr);
+            requests_.abandon(left.requests, number, link != nullptr);
             if (link && r.use != request_use::write) link->send(number, cancel_message{}, group);
             if (r.attempt.serial != 0) return window_.failed(r.attempt, errc::outcome_unknown, now);
-            if (r.use != request_use::write) return enqueue(ready_, r.call);
+            if (r.use != request_use::write) return make_ready(r.call);
             // (rule: unknown-needs-a-session)
             auto const* const why =
                 link ? "the server has not answered" : "the connection has ended";
@@ -185,6 +229,12 @@ private:
         error_code rejected;
         error_code unknown;
     };
+    struct lane_state {
+        slot_list requests;         ///< in flight
+        std::uint32_t reads = 0;    ///< among those
+        core::ring<call_id> ready;  ///< reads, watches, and rejected writes without a session
+        std::vector<std::uint64_t> cancelled;  ///< requests whose cancellation is not sent yet
+    };
 
     /// Queues of this length stay allocated while no call is pending.
     static constexpr std::size_t kept_max = 8;
@@ -206,6 +256,14 @@ private:
         return line + "; the last error was: " + to_string(last_rejection_);
     }
 
+    static bool needs_no_leader(client_call const& c) {
+        return c.kind == call_kind::watch ||
+               (c.kind == call_kind::read && c.mode.is != read_mode::kind::linearizable);
+    }
+    lane_state& state_of(call_lane lane) { return lane == call_lane::nearby ? nearby_ : current_; }
+    void make_ready(call_id id) {
+        if (auto const* const c = calls_.pending(id)) enqueue(state_of(c->lane).ready, id);
+    }
     /// Calls that have ended stay in a queue until their turn, or until they are the majority.
     void enqueue(core::ring<call_id>& queue, call_id id) {
         if (2 * std::size_t{account_.pending} + 64 < queue.size())
@@ -220,8 +278,10 @@ private:
             if (auto const id = writes_.take_front(); calls_.pending(id)) return id;
         return 0;
     }
-    bool has_room(send_turn& turn, request_use use) const {
-        auto const own = use == request_use::write ? writes_in_flight_ : reads_in_flight_;
+    bool has_room(send_turn& turn, request_use use) {
+        auto own = in_flight(use, turn.lane);
+        // Each lane gets half of the places for reads, so that neither can starve the other.
+        if (reads_nearby_ && use == request_use::read) own *= 2;
         auto const& share = turn.link.share();
         bool const fits =
             turn.link.has_output_room() &&
@@ -229,32 +289,43 @@ private:
         turn.was_held_back = turn.was_held_back || !fits;
         return fits;
     }
-    std::uint32_t& in_flight(request_use use) {
+    std::uint32_t& in_flight(request_use use, call_lane lane) {
         return use == request_use::write  ? writes_in_flight_
-               : use == request_use::read ? reads_in_flight_
+               : use == request_use::read ? state_of(lane).reads
                                           : watches_in_flight_;
     }
     template <class Message>
     std::uint64_t send_request(send_turn const& turn, request_use use, call_id call,
                                Message const& m, session_window::attempt const& a = {}) {
-        auto const number =
-            requests_.add(own_requests_, turn.link,
-                          {account_.client, turn.link.id(), use, turn.is_doubtful, false, call, a});
-        ++in_flight(use);
+        auto const number = requests_.add(
+            state_of(turn.lane).requests, turn.link,
+            {account_.client, turn.link.id(), use, turn.is_doubtful, false, call, a, turn.lane});
+        ++in_flight(use, turn.lane);
         turn.link.send(number, m, turn.group);
         return number;
     }
     void forget(sent_request const& r) {
-        --in_flight(r.use);
+        --in_flight(r.use, r.lane);
         if (auto* const c = calls_.pending(r.call)) c->request = 0;
     }
     sent_request take_request(std::uint64_t number) {
         auto const r = requests_.at(number);
-        requests_.remove(own_requests_, number);
+        requests_.remove(state_of(r.lane).requests, number);
         forget(r);
         return r;
     }
 
+    void prepare_read(call_state& c, send_turn const& turn, wake_time& time) {
+        c.needs_seen = c.needs_seen && c.seen.cluster == turn.seen.cluster;  // unless restored
+        if (c.mode.is == read_mode::kind::within && !c.needs_seen) c.seen = turn.seen;
+        c.late_at = turn.distance ? nearby_router::late_at(time.now(), c.deadline, *turn.distance)
+                                  : instant::max();
+        next_late_ = std::min(next_late_, c.late_at);
+        time.has_come(c.late_at);
+    }
+    static read_mode mode_of(call_state const& c) {
+        return c.needs_seen ? read_mode{read_mode::kind::at_least, c.seen} : c.mode;
+    }
     void send_call(send_turn const& turn, call_id id) {
         auto& c = *calls_.pending(id);
         c.was_sent = true;
@@ -262,7 +333,8 @@ private:
             c.request =
                 send_request(turn, request_use::write, id, write_message{.command = c.payload});
         else if (c.kind == call_kind::read)
-            c.request = send_request(turn, request_use::read, id, read_message{c.mode, c.payload});
+            c.request =
+                send_request(turn, request_use::read, id, read_message{mode_of(c), c.payload});
         else
             c.request =
                 send_request(turn, request_use::watch, id, watch_message{c.unlike, c.payload});
@@ -332,6 +404,15 @@ private:
         }
         for (; window_.size() < window_calls_.size(); ++first_write_) window_calls_.pop_front();
     }
+    /// A state that has `seen` is newer than the one that was recent enough, so the second answer
+    /// meets both conditions (rule: nearby-reads-never-go-back).
+    void take_value(call_id id, reply_message const& reply) {
+        auto* const c = calls_.pending(id);
+        if (!c || c->needs_seen || c->seen.at <= reply.position.at)
+            return end_call(id, {}, reply.value);
+        c->needs_seen = true;
+        make_ready(id);
+    }
     /// Of a read, a watch, or a write without a session.
     void take_error(call_id id, errc e, error_code const& why, instant now) {
         auto* const c = calls_.pending(id);
@@ -350,7 +431,7 @@ private:
             return take_window_failures(why.unknown);
         }
         bool const is_write = c.kind == call_kind::write;
-        if (c.request != 0 && !is_write) cancelled_.push_back(c.request);
+        if (c.request != 0 && !is_write) state_of(c.lane).cancelled.push_back(c.request);
         end_call(id, c.request != 0 && is_write ? why.unknown : why.rejected);
     }
     void end_call(call_id id, error_code const& why, bytes_view value = {}) {
@@ -363,21 +444,21 @@ private:
     call_table& calls_;
     request_table& requests_;
     call_account account_;
-    slot_list own_requests_;      ///< in flight
+    lane_state current_;
+    lane_state nearby_;
     core::ring<call_id> writes_;  ///< that wait for their turn
-    core::ring<call_id> ready_;   ///< reads, watches, and rejected writes without a session
-    std::vector<std::uint64_t> cancelled_;  ///< requests whose cancellation is not sent yet
     session_window window_;
     core::ring<call_id> window_calls_;  ///< those of the window's writes
     std::uint64_t first_write_ = 1;     ///< the window's id for the first of them
     std::uint32_t writes_max_;
     std::uint32_t plain_writes_ = 0;  ///< pending writes without a session that have had their turn
     std::uint32_t writes_in_flight_ = 0;
-    std::uint32_t reads_in_flight_ = 0;
     std::uint32_t watches_in_flight_ = 0;
+    bool reads_nearby_;
     bool has_grown_ = false;  ///< since `shrink`
     instant next_scan_ = instant::max();
-    errc last_rejection_ = errc::ok;  ///< on this connection, unless a result came after it
+    instant next_late_ = instant::max();  ///< no nearby read is late before
+    errc last_rejection_ = errc::ok;      ///< on this connection, unless a result came after it
 };
 
 }  // namespace quorate::inline v1::service

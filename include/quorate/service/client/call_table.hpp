@@ -52,6 +52,9 @@ private:
     std::vector<std::byte> values_;
 };
 
+/// Which of a client's two connections a call uses. They may be the same one.
+enum class call_lane : std::uint8_t { current, nearby };
+
 /// The calls of one client. It must stay in place while it has any.
 struct call_account {
     client_handle client = parent_client;
@@ -78,6 +81,10 @@ public:
         instant paused_until = instant::max();  ///< max: it does not pause
         std::uint64_t request = 0;              ///< in flight, outside the session
         std::uint64_t write = 0;                ///< its id in the session's window
+        call_lane lane = call_lane::current;
+        bool needs_seen = false;           ///< an answer was recent enough, but older than `seen`
+        log_position seen{};               ///< by its client, when a read with `within` was sent
+        instant late_at = instant::max();  ///< of a read at a nearby member
     };
 
     explicit call_table(client_options const& o)

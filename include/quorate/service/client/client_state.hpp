@@ -14,6 +14,7 @@
 #include <quorate/service/client/cluster_search.hpp>
 #include <quorate/service/client/group_search.hpp>
 #include <quorate/service/client/link_pool.hpp>
+#include <quorate/service/client/nearby_router.hpp>
 #include <quorate/service/client/options.hpp>
 #include <quorate/service/client/refusal.hpp>
 #include <quorate/service/client/request_table.hpp>
@@ -78,13 +79,18 @@ public:
         if (commons_.pool.is_shared()) route_in_shared_pool(time);
         else route_alone(time);
         auto* const link = commons_.pool.find(used_);
-        if (link) calls_.send_cancels(*link, group_);
-        if (commons_.pool.is_shared() && !calls_.has_calls()) become_idle();
-        else if (link && !router_.is_leaving()) send(*link, time);
+        auto* const nearby = nearby_ == 0 ? nullptr : commons_.pool.find(nearby_);
+        if (link) calls_.send_cancels(call_lane::current, *link, group_);
+        if (nearby) calls_.send_cancels(call_lane::nearby, *nearby, group_);
+        if (commons_.pool.is_shared() && !calls_.has_calls()) return become_idle();
+        if (!link) return;
+        if (nearby && calls_.has_unsent_nearby()) send(call_lane::nearby, *nearby, time);
+        send(call_lane::current, *link, time);
     }
     /// It has been taken from the senders of this connection.
     void dequeued(link_id link) {
         if (queued_at_ == link) queued_at_ = 0;
+        if (queued_nearby_at_ == link) queued_nearby_at_ = 0;
     }
     /// It has been taken from the askers of this connection, which has room for a ping.
     void ping(server_link& link, instant now) {
@@ -103,9 +109,17 @@ public:
     }
     /// Takes the reply to one of its requests in flight, other than a loose one.
     void take_reply(std::uint64_t number, reply_message const& reply, instant now) {
-        if (reply.error == errc::wrong_group) return take_wrong_group(number, now);
         auto const cluster = reply.position.cluster;
-        if (group_ && reply.error == errc::ok && cluster && cluster != router_.cluster()) {
+        bool const is_replaced =
+            group_ && reply.error == errc::ok && cluster && cluster != router_.cluster();
+        bool const is_current = commons_.requests.at(number).link == used_;
+        if (!is_current && (is_replaced || reply.error != errc::ok)) {
+            if (calls_.take_nearby_error(number, is_replaced ? errc::wrong_group : reply.error))
+                nearby_router_.suspend(now);
+            return;
+        }
+        if (reply.error == errc::wrong_group) return take_wrong_group(number, now);
+        if (is_replaced) {
             // Another group has this number now, and it has executed the request.
             router_.withdraw(used_, now);
             return calls_.take_reply(number, error_reply(errc::outcome_unknown, replaced_text),
@@ -113,7 +127,7 @@ public:
         }
         calls_.take_reply(number, reply, now);
         if (reply.error == errc::ok) {
-            router_.served();
+            if (is_current) router_.served();
             if (seen_.at < reply.position.at) seen_ = reply.position;
         } else if (reply.error != errc::cancelled && is_temporary(reply.error)) {
             router_.rejected(now);
@@ -140,6 +154,7 @@ private:
             search.end_spare();
             follow_router(time.now());
         }
+        route_nearby(time);
         if (auto const why = pool.take_refusal(calls_.has_calls() && used_ == 0))
             calls_.fail_all(why);
         calls_.expire(time, [this] { return trouble(); });
@@ -149,20 +164,37 @@ private:
         auto& pool = commons_.pool;
         router_.choose(pool, time, calls_.has_writes_in_flight());
         follow_router(time.now());
+        route_nearby(time);
         if (group_ && used_ == 0 && calls_.has_calls()) {
             if (auto const successor = search_.take_successor(pool, time.now())) follow(successor);
             else if (auto const why = search_.verdict(pool, group_, time)) calls_.fail_all(why);
         }
         calls_.expire(time, [this] { return trouble(); });
         if (group_ && calls_.has_calls())
-            search_.probe(pool, router_, handle(), calls_.only_watches(), time);
+            search_.probe(pool, router_, nearby_, handle(), calls_.only_watches(), time);
     }
     void follow_router(instant now) {
         if (used_ == router_.current()) return;
-        calls_.leave(commons_.pool.find(used_), group_, now);
+        calls_.leave(call_lane::current, commons_.pool.find(used_), group_, now);
         used_ = router_.current();
         if (used_ != 0) commons_.pool.find(used_)->mark_used();
         else search_.restart();
+    }
+    /// Call it before calls expire, since a missed deadline may show that the member is late.
+    void route_nearby(wake_time& time) {
+        auto& pool = commons_.pool;
+        if (!pool.reads_nearby()) return;
+        if (nearby_ != used_ && calls_.take_late_reads(time)) {
+            nearby_router_.suspend(time.now());
+            move_nearby(0, time.now());
+        }
+        move_nearby(nearby_router_.choose(pool, router_, time), time.now());
+    }
+    void move_nearby(link_id to, instant now) {
+        if (nearby_ == to) return;
+        calls_.leave(call_lane::nearby, commons_.pool.find(nearby_), group_, now);
+        nearby_ = to;
+        if (to != 0) commons_.pool.find(to)->mark_used();
     }
     /// The cluster was restored or recovered, so its sessions and positions mean nothing any more.
     void follow(cluster_id successor) {
@@ -183,36 +215,44 @@ private:
     /// Whether it may send on this connection now. If not, it joins the connection's senders.
     bool take_turn(server_link& link) {
         if (!commons_.pool.is_shared() || link.has_turn()) return true;
-        if (std::exchange(queued_at_, link.id()) != link.id())
-            link.share().senders().push_back(handle());
+        if (queued_at_ == link.id() || queued_nearby_at_ == link.id()) return false;
+        (link.id() == used_ ? queued_at_ : queued_nearby_at_) = link.id();
+        link.share().senders().push_back(handle());
         return false;
     }
-    void send(server_link& link, wake_time& time) {
-        if (!take_turn(link)) return;
+    void send(call_lane lane, server_link& link, wake_time& time) {
+        if ((link.id() == used_ && router_.is_leaving()) || !take_turn(link)) return;
         bool const is_shared = commons_.pool.is_shared();
         // A group's client gives up the number of a failed write only before its next write.
         // Otherwise thousands of them would keep trying that at a full host.
-        bool const wants_to_write = !is_shared || calls_.has_writes();
+        bool const wants_to_write =
+            lane == call_lane::current && (!is_shared || calls_.has_writes());
         send_turn turn{.link = link,
                        .group = group_,
                        .is_shared = is_shared,
-                       .is_doubtful = is_shared && !router_.find(used_)->is_ready,
+                       .is_doubtful = is_shared && !router_.find(link.id())->is_ready,
                        .may_write = wants_to_write && !router_.is_moving(),
-                       .in_session = router_.uses_sessions()};
+                       .in_session = router_.uses_sessions(),
+                       .lane = lane,
+                       .seen = seen_};
+        if (lane == call_lane::nearby)
+            turn.distance =
+                commons_.pool.find(used_)->round_trip().value_or(client_router::head_start);
         calls_.send(turn, time);
         if (is_shared && turn.was_held_back && take_turn(link))
             time.has_come(time.now() + share_pause);
     }
     void serve_close(wake_time& time) {
         if (is_closed_) return;
+        move_nearby(0, time.now());
         auto* const link = commons_.pool.find(used_);
         if (link && !time.has_come(*close_by_)) {
-            calls_.send_cancels(*link, group_);
+            calls_.send_cancels(call_lane::current, *link, group_);
             if (close_request_ != 0 || !take_turn(*link)) return;
             close_request_ = commons_.requests.add_loose(handle(), *link, request_use::write);
             return link->send(close_request_, close_session_message{calls_.session()}, group_);
         }
-        calls_.leave(link, group_, time.now());
+        calls_.leave(call_lane::current, link, group_, time.now());
         is_closed_ = true;
     }
 
@@ -230,10 +270,13 @@ private:
     client_commons& commons_;
     group_id group_;
     client_router router_;
+    nearby_router nearby_router_;
     group_search search_;  ///< unused by the parent, which has the views of the connections
     call_queue calls_;
-    link_id used_ = 0;       ///< the connection of the requests in flight
+    link_id used_ = 0;       ///< the connection of the current lane's requests in flight
+    link_id nearby_ = 0;     ///< likewise for the nearby lane; 0 without `read_nearby`
     link_id queued_at_ = 0;  ///< the connection among whose senders it is
+    link_id queued_nearby_at_ = 0;
     log_position seen_{};
     std::optional<instant> close_by_;
     std::uint64_t close_request_ = 0;

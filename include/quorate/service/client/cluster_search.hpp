@@ -22,7 +22,8 @@
 namespace quorate::inline v1::service {
 
 /// Decides which connections a client has while it shares them with no other: the current one, and
-/// those that may turn out to be better. It has no state, and lives for one round of decisions.
+/// those that may turn out to be better, or one to each member if it reads nearby. It has no state,
+/// and lives for one round of decisions.
 class cluster_search {
 public:
     cluster_search(link_pool& pool, client_router const& router, wake_time& time)
@@ -46,9 +47,12 @@ public:
     /// Dials and pings. A client without calls only keeps the connection that it has.
     void probe(bool has_calls) {
         if (has_calls) dial();
+        bool const wants_all = pool_.reads_nearby() && rank::ready <= rank_of(router_.current());
+        if (has_calls && wants_all) pool_.dial_all(time_);
         pool_.ping(time_, [&](server_link const& link) {
             if (!has_calls) return link_pool::idle_ping;
-            if (rank::ready <= rank_of(link.id()) && !router_.is_doubted(time_.now()))
+            if ((wants_all || rank::ready <= rank_of(link.id())) &&
+                !router_.is_doubted(time_.now()))
                 return link_pool::busy_ping;
             // A new connection often follows a leader's death, and that election is short.
             return std::clamp(link.answered() - link.began(), first_ping, doubtful_ping);
@@ -67,10 +71,13 @@ private:
     rank rank_of(link_id link) { return router_.rank_of(link, time_); }
     bool is_spare(server_link const& link) {
         if (link.id() == router_.current()) return false;
-        if (link.is_used()) return true;
         auto const present = rank_of(router_.current());
         auto const offered = rank_of(link.id());
-        if (!link.view()) return present == rank::leader;
+        if (!link.view()) return present == rank::leader && !pool_.reads_nearby();
+        if (pool_.reads_nearby() && rank::ready <= std::max(present, offered) &&
+            pool_.link_to(link.view()->node) == &link)
+            return false;
+        if (link.is_used()) return true;
         if (rank::ready <= present) return offered <= present;
         return offered < rank::ready && time_.has_come(link.began() + unfit_kept);
     }

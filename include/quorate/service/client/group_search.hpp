@@ -15,6 +15,7 @@
 #include <quorate/service/client/address_book.hpp>
 #include <quorate/service/client/call_table.hpp>
 #include <quorate/service/client/link_pool.hpp>
+#include <quorate/service/client/nearby_router.hpp>
 #include <quorate/service/client/options.hpp>
 #include <quorate/service/client/router.hpp>
 #include <quorate/service/client/server_link.hpp>
@@ -33,24 +34,34 @@ namespace quorate::inline v1::service {
 
 /// Decides which hosts a group's client asks for views of its group, how often, and when it stops
 /// looking. At the leader it asks only the leader, and at a follower also the leader. Without a
-/// ready replica it asks the last known members, and soon all hosts. Pure; not thread-safe.
+/// ready replica it asks the last known members, and soon all hosts. A client that reads nearby
+/// also asks the members that are nearer than its current server. Pure; not thread-safe.
 class group_search {
 public:
     explicit group_search(client_options const& o) : silence_{o.silence.value} {}
 
     /// Adds the client to the askers of each connection that is due. For a client that has calls.
-    void probe(link_pool& pool, client_router& router, client_handle self, bool only_watches,
-               wake_time& time) {
+    /// `nearby` is the connection of its nearby reads, or 0.
+    void probe(link_pool& pool, client_router& router, link_id nearby, client_handle self,
+               bool only_watches, wake_time& time) {
         std::erase_if(contacts_, [&](contact const& c) { return !pool.find(c.link); });
         for (auto const& c : contacts_) check_silence(c, *pool.find(c.link), router, time);
         auto const present = router.rank_of(router.current(), time);
         bool const is_fine = server_rank::ready <= present && !router.is_doubted(time.now());
+        auto const pause = only_watches ? watching_pause : settled_pause;
+        auto const is_spare = [&](link_id link) {
+            return link != router.current() && link != nearby &&
+                   (nearby == 0 ||
+                    !is_nearer_member(*pool.find(link), *pool.find(router.current())));
+        };
+        if (nearby != 0 && server_rank::ready <= present)
+            for (auto& link : pool.links())
+                if (!is_spare(link.id())) ask(link, self, pause, time);
         if (is_fine && present == server_rank::leader) {
             unsettled_since_ = instant::max();
-            router.drop_others();
-            drop_contacts([&](contact const& c) { return c.link != router.current(); });
-            return ask(*pool.find(router.current()), self,
-                       only_watches ? watching_pause : settled_pause, time);
+            router.drop_others(is_spare);
+            drop_contacts([&](contact const& c) { return is_spare(c.link); });
+            return ask(*pool.find(router.current()), self, pause, time);
         }
         unsettled_since_ = std::min(unsettled_since_, time.now());
         for (auto& link : pool.links())
@@ -191,6 +202,9 @@ private:
     }
     bool is_member(server_link const& link) const {
         return std::ranges::count(members_, link.view()->node) != 0;
+    }
+    bool is_nearer_member(server_link const& link, server_link const& current) const {
+        return link.view() && nearby_router::is_clearly_nearer(link, current) && is_member(link);
     }
     bool is_worth_asking(server_link const& link, client_router const& router, server_rank present,
                          wake_time& time) const {

@@ -50,8 +50,10 @@ public:
           hello_{std::move(hello)},
           token_{o.token},
           silence_{o.silence.value},
-          connect_timeout_{o.connect_timeout.value} {}
+          connect_timeout_{o.connect_timeout.value},
+          reads_nearby_{o.read_nearby} {}
 
+    bool reads_nearby() const { return reads_nearby_; }
     bool is_shared() const { return is_shared_; }
     void share() { is_shared_ = true; }
     server_list const& servers() const { return servers_; }
@@ -114,7 +116,8 @@ public:
     void ping(wake_time& time, Pause pause_of) {
         for (auto& link : links_) {
             if (!link.view() || link.silent_since()) continue;
-            if (!time.has_come(link.answered() + pause_of(link))) continue;
+            bool const is_measuring = reads_nearby_ && link.pings_answered() < first_pings;
+            if (!is_measuring && !time.has_come(link.answered() + pause_of(link))) continue;
             link.ping(time.now());
             time.has_come(time.now() + silence_);
         }
@@ -180,6 +183,8 @@ public:
 
 private:
     static constexpr duration useful_after = std::chrono::seconds{1};
+    /// So many pings follow each other without a pause, if round trips matter.
+    static constexpr std::uint32_t first_pings = 3;
     /// The failed attempts after which a host that no other host names is forgotten.
     static constexpr std::uint32_t retired_after = 600;
 
@@ -203,6 +208,7 @@ private:
     std::string token_;
     duration silence_;
     duration connect_timeout_;
+    bool reads_nearby_;
     bool is_shared_ = false;
     bool has_changed_ = false;
 

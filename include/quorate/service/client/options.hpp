@@ -69,6 +69,10 @@ struct client_options {
     std::size_t queued_bytes_max = 64U << 20U;
     /// A larger encoded result or answer is discarded.
     std::size_t answer_bytes_max = 64U << 20U;
+
+    /// Watches, and reads with `within` or `at_least`, go to the ready member with the shortest
+    /// round trip instead of the leader. The client then keeps a connection to each member.
+    bool read_nearby = false;
 };
 
 }  // namespace quorate::inline v1

@@ -129,6 +129,7 @@ public:
         if (pool_.is_shared()) {
             serve_shared(time, out.closed);
         } else {
+            sweep_if_changed();
             parent.serve(time);
             clients_.serve_marked(now, out.closed);  // groups that are closed before any call
         }
@@ -157,12 +158,15 @@ private:
                 {t.queries.begin(), t.queries.end()}};
     }
 
+    /// False unless a server has begun or ceased to be usable.
+    bool sweep_if_changed() {
+        if (!pool_.take_change()) return false;
+        commons_->requests.sweep([this](link_id link) { return !pool_.find(link); });
+        return true;
+    }
     void serve_shared(wake_time& time, std::vector<client_handle>& closed) {
         auto& parent = clients_.parent();
-        if (pool_.take_change()) {
-            commons_->requests.sweep([this](link_id link) { return !pool_.find(link); });
-            clients_.mark_until(instant::max());
-        }
+        if (sweep_if_changed()) clients_.mark_until(instant::max());
         bool const has_calls = clients_.has_active_groups() || parent.is_active();
         if (auto const why = pool_.take_refusal(has_calls && !pool_.has_answering_link())) {
             parent.calls().fail_all(why);

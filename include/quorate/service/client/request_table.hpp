@@ -20,6 +20,7 @@ struct sent_request {
     bool is_loose = false;              ///< no call waits for it, and it is in no client's list
     call_id call = 0;                   ///< it may have ended
     session_window::attempt attempt{};  ///< its serial is 0 outside the session
+    call_lane lane = call_lane::current;
 };
 
 /// The requests in flight of all clients that share their connections, by request number. A request

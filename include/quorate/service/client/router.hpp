@@ -53,6 +53,7 @@ public:
         auto const found = std::ranges::find(offers_, link, &offer::link);
         return found == offers_.end() ? nullptr : &*found;
     }
+    std::vector<offer> const& offers() const { return offers_; }
     /// A better connection waits until the writes on the current one are answered, so no further
     /// write may be sent. Otherwise writes could overtake each other.
     bool is_moving() const { return moving_since_.has_value(); }
@@ -92,11 +93,13 @@ public:
         if (link != current_) drop(link);
         else if (!leaving_since_) leaving_since_ = now;
     }
-    /// Forgets all servers but the current one.
-    void drop_others() {
-        if (offers_.size() < 2) return;
-        std::erase_if(offers_, [this](offer const& o) { return o.link != current_; });
-        offers_.shrink_to_fit();
+    /// Forgets the servers for which `is_spare(link)` holds, except the current one.
+    template <class IsSpare>
+    void drop_others(IsSpare is_spare) {
+        auto const is_dropped = [&](offer const& o) {
+            return o.link != current_ && is_spare(o.link);
+        };
+        if (std::erase_if(offers_, is_dropped) != 0) offers_.shrink_to_fit();
     }
     /// The current server has executed a request.
     void served() { rejections_ = 0; }

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_CLIENT_SERVER_LINK_HPP
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -53,6 +54,10 @@ public:
     instant confirmed() const { return confirmed_; }
     /// Since when a ping is unanswered, and nothing else has arrived.
     std::optional<instant> silent_since() const { return silent_since_; }
+    /// The shortest time that one of the last pings took, since queues only add to the distance.
+    /// Empty before the first; the hello does not count, because it includes connecting.
+    std::optional<duration> round_trip() const { return round_trip_; }
+    std::size_t pings_answered() const { return pings_answered_; }
     /// Whether it has been chosen for requests.
     bool is_used() const { return is_used_; }
     void mark_used() { is_used_ = true; }
@@ -102,6 +107,7 @@ public:
     /// The server has answered the hello or a ping.
     void take_view(view_message view, instant now) {
         if (!view_) began_ = now;
+        if (silent_since_) measure(now - pinged_);
         view_ = std::move(view);
         answered_ = now;
         confirmed_ = pinged_;
@@ -111,6 +117,12 @@ public:
 private:
     static constexpr std::size_t kept_bytes_max = 4U << 20U;
     static constexpr std::size_t unsent_bytes_max = 1U << 20U;
+
+    void measure(duration took) {
+        if (!round_trip_) ping_times_.fill(took);
+        ping_times_[pings_answered_++ % ping_times_.size()] = took;
+        round_trip_ = *std::min_element(ping_times_.begin(), ping_times_.end());
+    }
 
     link_id id_;
     server_address at_;
@@ -129,6 +141,9 @@ private:
     instant pinged_ = instant::min();
     instant confirmed_ = instant::min();
     std::optional<instant> silent_since_;
+    std::array<duration, 8> ping_times_{};
+    std::size_t pings_answered_ = 0;
+    std::optional<duration> round_trip_;
 };
 
 }  // namespace quorate::inline v1::service
