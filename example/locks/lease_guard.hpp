@@ -63,13 +63,16 @@ public:
         stop_renewing();
         for (;;) {
             auto const sent = now();
-            auto const claim = co_await join_or_renew();
+            auto claim = co_await join_or_renew();
             if (!claim) continue;
             lease_timer lease;
             lease.on_result(*claim, sent);
             if (claim->token == 0) {
-                co_await wait_for_turn(lease.renew_at());
-            } else if (now() < lease.renew_at()) {  // a late answer leaves too little of the lease
+                claim->token = co_await wait_for_turn(lease.renew_at());
+                lease.on_result(*claim, sent);
+            }
+            // A late answer leaves too little of the lease.
+            if (claim->token != 0 && now() < lease.renew_at()) {
                 auto const executor = co_await asio::this_coro::executor;
                 hold_ = std::make_shared<hold>(hold{lease, asio::steady_timer{executor}});
                 asio::co_spawn(executor, keep(client_, {request_.lock, request_.id}, hold_),
@@ -120,8 +123,6 @@ private:
         lease_timer lease;
         asio::steady_timer timer;
     };
-    /// A server evaluates its watches at most this often.
-    static constexpr auto watch_interval = 50ms;
     static constexpr auto retry_pause = 50ms;
 
     static asio::redirect_error_t<asio::use_awaitable_t<>> into(quorate::error_code& ec) {
@@ -159,27 +160,30 @@ private:
         co_return claim;
     }
 
+    /// Returns the token, or 0 if a renewal must find out more, as at `until`.
+    asio::awaitable<std::uint64_t> wait_for_turn(quorate::instant until) {
+        locks::turn query{request_.lock, request_.id, {}};
+        quorate::at_least const joined{client_.seen()};
+        quorate::error_code ec;
+        auto last = co_await client_.async_read(query, joined, until - now(), into(ec));
+        while (!ec && last && last->token == 0) {
+            query.ahead = last->ahead;
+            last = co_await client_.async_watch(query, last, until - now(), into(ec));
+        }
+        if (!ec) co_return last ? last->token : 0;
+        // An older server lacks the query, and a restored cluster lacks the position.
+        if (ec == quorate::errc::request_invalid || ec == quorate::errc::wrong_cluster)
+            co_await wait_for_first_place(until);
+        else co_await pause_or_throw(ec);
+        co_return 0;
+    }
     /// Returns when the claim is first or has ended, and at `until` at the latest.
-    ///
-    /// Watches alone would allow 20 hand-overs a second. So just after the queue has moved, a
-    /// waiter asks directly: less often the farther back it is, and the longer nothing happens.
-    asio::awaitable<void> wait_for_turn(quorate::instant until) {
+    asio::awaitable<void> wait_for_first_place(quorate::instant until) {
         locks::place const query{request_.lock, request_.id};
         quorate::error_code ec;
         auto place = co_await client_.async_read(query, until - now(), into(ec));
-        for (auto moved_at = now(); !ec && place.value_or(0) != 0 && now() < until;) {
-            auto const last = place;
-            auto const quiet = now() - moved_at;
-            auto const pause = std::max<quorate::duration>(
-                quiet / 2, 1ms * static_cast<std::int64_t>(last.value_or(0)));
-            if (quiet + pause < std::min<quorate::duration>(watch_interval, until - moved_at)) {
-                co_await sleep_for(pause);
-                place = co_await client_.async_read(query, until - now(), into(ec));
-            } else {
-                place = co_await client_.async_watch(query, last, until - now(), into(ec));
-            }
-            if (place != last) moved_at = now();
-        }
+        while (!ec && place.value_or(0) != 0)
+            place = co_await client_.async_watch(query, place, until - now(), into(ec));
         if (ec) co_await pause_or_throw(ec);
     }
 

@@ -13,8 +13,9 @@
 /// clock must go on while its computer is suspended.
 class lease_timer {
 public:
-    /// Takes the result of an `acquire` or `renew` whose first attempt was sent at `sent`. The
-    /// answer of a query or watch proves nothing, because it may have been delayed.
+    /// Takes the result of an `acquire` or `renew` whose first attempt was sent at `sent`. Its
+    /// token may come from a query that was sent after that result, because a claim stays first
+    /// until it ends. A query never extends the lease.
     void on_result(locks::claim const& claim, quorate::instant sent) {
         quorate::duration const lease = std::chrono::milliseconds{claim.lease_ms};
         renew_at_ = std::max(renew_at_, sent + lease / 3);

@@ -20,7 +20,6 @@ from typing import Any
 
 Value = Any  # as the module json reads it
 Json = dict[str, Value]
-WATCH_INTERVAL = 0.05  # a server evaluates its watches at most this often
 WATCH_SECONDS = 3  # a live server answers a watch after this time, or a second later
 WARN_SECONDS = 3  # a request that has failed for this long logs a warning, once
 
@@ -141,7 +140,7 @@ class Lock:
         # A silent server must leave time to renew at another one.
         self._service = Service(servers, timeout=min(max(self._lease / 6, 0.25), 5))
         self._claim: dict[str, str] = {}  # its lock and ID; empty if there is none
-        self._has_joined = False  # a server has confirmed the claim
+        self._position = ""  # in the log, once a server has confirmed the claim
         self._held_until = -math.inf
         self._changed = threading.Condition()
         self._renewer: threading.Thread | None = None
@@ -174,10 +173,10 @@ class Lock:
             renew_at = sent + self._lease / 3
             if token == 0:
                 with contextlib.suppress(TimeoutError):
-                    self._wait_for_turn(min(renew_at, until))
-                if now() >= until:
+                    token = self._wait_for_turn(min(renew_at, until))
+                if token == 0 and now() >= until:
                     raise TimeoutError("another client has the lock")
-            elif now() < renew_at:  # a late answer leaves too little of the lease
+            if token != 0 and now() < renew_at:  # a late answer leaves too little of the lease
                 with self._changed:
                     self.token, self._held_until = token, self._end_of_lease(sent)
                     arguments = self._service.copy(), self._claim, sent
@@ -220,34 +219,35 @@ class Lock:
         """Returns the token, 0 while the claim waits, or None if it has ended."""
         if not self._claim:
             self._claim = {"lock": self._name, "id": secrets.token_hex(16)}
-            self._has_joined = False
-        if self._has_joined:
-            result = self._service.call("commands/renew", self._claim, until)["result"]
+            self._position = ""
+        if self._position:
+            answer = self._service.call("commands/renew", self._claim, until)
         else:
             request = {**self._claim, "lease_ms": self._lease_ms, "value": self._value}
-            result = self._service.call("commands/acquire", request, until)["result"]
-        self._has_joined = True
+            answer = self._service.call("commands/acquire", request, until)
+        result, self._position = answer["result"], answer["position"]
         if result is None:
             self._claim = {}
             return None
         return int(result["token"])
 
-    def _wait_for_turn(self, until: float) -> None:
-        """Returns when the claim is first or has ended.
-
-        Watches alone would allow 20 hand-overs a second. So just after the queue has moved, a
-        waiter asks directly: less often the farther back it is, and the longer nothing happens."""
-        answer, moved_at = self._service.call("queries/place", self._claim, until), now()
-        while place := answer["result"]:
-            quiet = now() - moved_at
-            pause = max(quiet / 2, place / 1000)
-            route = f"queries/place?unlike={answer['tag']}"
-            if quiet + pause < WATCH_INTERVAL:
-                time.sleep(pause)
-                route = "queries/place"
-            answer = self._service.call(route, self._claim, until)
-            if answer["result"] != place:
-                moved_at = now()
+    def _wait_for_turn(self, until: float) -> int:
+        """Returns the token, or 0 if a renewal must find out more."""
+        condition, ahead = f"at_least={self._position}", ""
+        # An older server lacks the query, and a restored cluster lacks the position.
+        with contextlib.suppress(Rejected):
+            while True:
+                answer = self._service.call(f"queries/turn?{condition}",
+                                            {**self._claim, "ahead": ahead}, until)
+                if not (standing := answer["result"]):
+                    return 0
+                if standing["token"]:
+                    return int(standing["token"])
+                condition, ahead = f"unlike={answer['tag']}", standing["ahead"]
+        answer = self._service.call("queries/place", self._claim, until)
+        while answer["result"]:
+            answer = self._service.call(f"queries/place?unlike={answer['tag']}", self._claim, until)
+        return 0
 
     def _keep(self, service: Service, claim: Mapping[str, str], sent: float) -> None:
         """Renews until the lock is not held."""

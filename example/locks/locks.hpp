@@ -25,7 +25,10 @@ struct locks {
     struct holder { std::string lock; };
     struct deadline { std::string lock, id; };
     struct place { std::string lock, id; };  ///< the number of claims ahead of this one
-    using query = std::variant<holder, deadline, place>;
+    /// In a watch, `ahead` is that of the last answer. Then other claims do not wake the watch.
+    struct turn { std::string lock, id, ahead; };
+    struct standing { std::uint64_t token; std::string ahead; };  ///< the ID of the previous claim
+    using query = std::variant<holder, deadline, place, turn>;
 
     static bool admissible(command const& c) {
         auto const* const a = std::get_if<acquire>(&c);
@@ -71,10 +74,21 @@ struct locks {
         auto const own = std::ranges::find(queue, q.id, &claim::id);
         return static_cast<std::uint64_t>(own - queue.begin());
     }
+    std::optional<standing> answer(turn const& q) const {
+        auto const at = answer(place{q.lock, q.id});
+        if (!at) return std::nullopt;
+        auto const own = queues.at(q.lock).begin() + static_cast<std::ptrdiff_t>(*at);
+        return standing{own->token, *at == 0 ? "" : own[-1].id};
+    }
     static void query_keys(auto const& q, quorate::watch_keys& keys) { keys.add(q.lock); }
-    static void changed_keys(acquire const& c, quorate::watch_keys& keys) { keys.add(c.lock); }
-    static void changed_keys(renew const& c, quorate::watch_keys& keys) { keys.add(c.lock); }
-    static void changed_keys(release const& c, quorate::watch_keys& keys) { keys.add(c.lock); }
+    static void query_keys(turn const& q, quorate::watch_keys& keys) {
+        keys.add(q.id);
+        keys.add(q.ahead.empty() ? q.lock : q.ahead);
+    }
+    static void changed_keys(auto const& c, quorate::watch_keys& keys) {
+        keys.add(c.lock);
+        keys.add(c.id);
+    }
 
     static std::uint64_t token_at(quorate::context const& at) { return at.place.at.index.value; }
     std::optional<claim> extend(std::string const& lock, std::string const& id,

@@ -158,6 +158,7 @@ private:
         c.is_queued = true;
         c.retry_at = c.now() + std::min<duration>((c.now() - c.began) / 2, ms{30});
         c.timer.on_result(*answer, counts_from_the_answer ? c.now() : sent);
+        if (answer->token == 0) ask_for_turn(c, *answer, sent);
         if (!c.is_believed()) return;
         if (!c.done_at)
             c.done_at = c.now() + (dice_.chance(1, 20) ? dice_.between(ms{0}, ms{600}) : ms{0});
@@ -184,6 +185,16 @@ private:
         };
         carry(nullptr, [this, n, command, reply] {
             if (world_.now() < end_ && cluster_.alive(n)) cluster_.write_command(n, command, reply);
+        });
+    }
+    /// As a watch does, a query brings the token some time after the result of a command.
+    void ask_for_turn(claim& c, locks::claim const& waiting, instant sent) {
+        world_.after(dice_.between(ms{0}, ms{60}), nullptr, [this, &c, waiting, sent] {
+            auto const standing = state().answer(locks::turn{c.lock, c.id, {}});
+            if (!standing || standing->token == 0) return;
+            auto first = waiting;
+            first.token = standing->token;
+            carry(c.owner->process, [this, &c, first, sent] { on_answer(c, first, sent); });
         });
     }
 

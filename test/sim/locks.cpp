@@ -13,6 +13,7 @@
 #include <iostream>
 #include <limits>
 #include <locks/lease_timer.hpp>
+#include <quorate/service/machine/watch_keys.hpp>
 #include <quorate/sim/campaign.hpp>
 #include <string>
 #include <support/seeds.hpp>
@@ -154,6 +155,35 @@ BOOST_AUTO_TEST_CASE(a_late_answer_does_not_bring_back_an_old_token) {
     timer.on_result({"a", "", 1000, 20}, instant{5s});
     timer.on_result({"a", "", 1000, 10}, instant{1s});
     BOOST_TEST(timer.token() == 20U);
+}
+
+BOOST_AUTO_TEST_CASE(a_release_wakes_only_its_own_watch_and_the_next) {
+    std::string const ids = "abcdefgh";
+    locks before;
+    context at{};
+    at.place.at.index = {1};
+    for (char const id : ids) before.apply(locks::acquire{"door", {id}, 1000, {}}, at);
+    for (std::size_t i = 0; i != ids.size(); ++i) {
+        locks::release const command{"door", {ids[i]}};
+        auto after = before;
+        after.apply(command, at);
+        watch_keys written;
+        locks::changed_keys(command, written);
+        std::string woken;
+        std::string changed;
+        for (char const id : ids.substr(1)) {
+            locks::turn query{"door", {id}, {}};
+            query.ahead = before.answer(query).value().ahead;
+            watch_keys read;
+            locks::query_keys(query, read);
+            if (std::ranges::find_first_of(read.hashes(), written.hashes()) != read.hashes().end())
+                woken += id;
+            if (encode_value(before.answer(query)) != encode_value(after.answer(query)))
+                changed += id;
+        }
+        BOOST_TEST(woken == changed);
+        BOOST_TEST(woken == (i == 0 ? "b" : ids.substr(i, 2)));
+    }
 }
 
 // The disks are not idle at the end, and the nodes are never in the same state for long.
