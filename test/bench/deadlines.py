@@ -1,11 +1,10 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Measures the replicated clock, deadlines and locks, in under five minutes (doc/speed.md).
+"""Measures the replicated clock and deadlines, in under five minutes (doc/speed.md).
 
-BIN has the programs bench_deadlines and, for the part `locks`, the server of example/locks. Each
-cluster has three processes, which sync their logs. Exits with 3 if a figure misses its target.
-Needs Linux, and a system that runs nothing else."""
+BIN has the program bench_deadlines. Each cluster has three processes, which sync their logs. Exits
+with 3 if a figure misses its target. Needs Linux, and a system that runs nothing else."""
 import argparse
 import contextlib
 import pathlib
@@ -15,7 +14,6 @@ import tempfile
 import time
 from collections.abc import Iterator, Sequence
 
-import lock_services
 from cluster import until
 from cluster.calibration import echo_server_seconds
 from groups import REST_PERIOD, Parts, cpu_seconds
@@ -234,13 +232,8 @@ class Bench(Parts):
                 self.report(f"the container alone with {count:,} deadlines, ns for each: "
                             + ", ".join(f"{name} {ns:,.0f}" for name, ns in times.items()))
 
-    def locks(self) -> None:
-        for line in lock_services.compare(self.given.bin / "locks", self.given.etcd,
-                                          self.given.dir):
-            self.report(line)
 
-
-PARTS = ["delay", "writes", "idle_groups", "due_groups", "million", "locks"]
+PARTS = ["delay", "writes", "idle_groups", "due_groups", "million"]
 
 
 def at_least_1000(text: str) -> int:
@@ -254,7 +247,6 @@ def main() -> None:
     parser.add_argument("bin", type=pathlib.Path, metavar="BIN")
     parser.add_argument("--dir", default=tempfile.gettempdir(), help="the directory for the logs")
     parser.add_argument("--only", nargs="+", choices=PARTS, default=PARTS)
-    parser.add_argument("--etcd", help="the etcd binary; without it, etcd is left out")
     parser.add_argument("--rounds", type=int, choices=range(1, 1000), default=21, metavar="N",
                         help="of the part writes")
     parser.add_argument("--groups", type=at_least_1000, default=10_000)

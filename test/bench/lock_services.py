@@ -1,33 +1,37 @@
+#!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Compares the locks of example/locks with those of etcd, for deadlines.py.
+"""Compares the locks of example/locks with those of an earlier release and of etcd.
 
-Each client is a Python process that uses HTTP and JSON, at the leader. quorate gets two kinds: the
-example's own, which polls while the queue moves, and one that only waits for watches."""
+BIN has the program locks. Each client is a Python process that uses HTTP and JSON, at the leader.
+Each release of quorate gets its own lock.py. Exits with 3 if a figure misses its target."""
+import argparse
+import contextlib
 import ctypes
+import functools
 import multiprocessing
 import os
-import pathlib
+import runpy
 import signal
 import statistics
 import time
 import uuid
 from base64 import b64encode
 from collections.abc import Callable, Iterator, Sequence
+from multiprocessing.process import BaseProcess
 from typing import Any
 
-from cluster import Client, skip
+from cluster import PATIENCE, Client, released_tree, until
+from comparison import Comparison, ratios, spread
 from lock import Lock
-from service import Clusters
 
 SHORT_LEASE = 2  # seconds; the least that etcd grants with its default timeouts
-LONG_LEASE = 60  # outlasts a measurement, so it needs no renewal
-CONTENDERS = (2, 16)
-ROUNDS = 3
+LONG_LEASE = 3600  # no renewal and no expiry disturbs a measurement
+RATIO_MIN = {2: 0, 16: 1.5, 128: 1.3}  # to etcd's hand-overs, by the number of clients
+WARM_UP_SECONDS = 0.4
 ROUND_SECONDS = 1
 DEATHS = 16
 DEATH_STEP = 0.125  # seconds between two deaths; together they cover four of etcd's expiry scans
-WATCHES_ONLY = "quorate with watches only"
 
 forking = multiprocessing.get_context("fork")
 
@@ -40,34 +44,6 @@ class Connection:
         status, answer = self.server.send(path, fields).receive()
         assert status == 200, f"{path}: status {status}: {answer}"
         return answer
-
-
-class ExampleLock(Lock):
-    def renew(self) -> None:
-        self.acquire()  # it resumes the claim
-
-
-class WatchedLock(Connection):
-    def __init__(self, address: str, name: str, lease: int) -> None:
-        super().__init__(address)
-        self.name, self.lease, self.id = name, lease, ""
-
-    def acquire(self) -> None:
-        self.id = uuid.uuid4().hex
-        if self.post("/v1/commands/acquire", lock=self.name, id=self.id,
-                     lease_ms=1000 * self.lease, value="")["result"]["token"]:
-            return
-        holder = self.post("/v1/queries/holder", lock=self.name)
-        while holder["result"]["id"] != self.id:
-            holder = self.post(f"/v1/queries/holder?unlike={holder['tag']}", lock=self.name)
-        self.renew()  # a watch may have been delayed, so it does not prove that the lock is held
-
-    def renew(self) -> None:
-        if not self.post("/v1/commands/renew", lock=self.name, id=self.id)["result"]:
-            raise AssertionError("a lease has ended before its renewal")
-
-    def release(self) -> None:
-        self.post("/v1/commands/release", lock=self.name, id=self.id)
 
 
 class EtcdLock(Connection):
@@ -90,20 +66,29 @@ class EtcdLock(Connection):
         self.post("/v3/lock/unlock", key=self.key)
 
 
-MakeLock = Callable[[str, int], ExampleLock | WatchedLock | EtcdLock]  # takes name and lease
+MakeLock = Callable[[str, int], Lock | EtcdLock]  # takes name and lease
 
 
-def run_all(work: Callable[[int], None], exit_codes: Sequence[int]) -> None:
-    """Calls `work(i)` in a process for each expected exit code."""
-    clients = [forking.Process(target=work, args=(i,)) for i in range(len(exit_codes))]
+@functools.cache
+def released_lock() -> type[Lock]:
+    path = "example/locks/lock.py"
+    return runpy.run_path(str(released_tree("d70280c1", path) / path))["Lock"]
+
+
+def maker(subject: str, address: str) -> MakeLock:
+    if subject == "etcd":
+        return functools.partial(EtcdLock, address)
+    return functools.partial(Lock if subject == "quorate" else released_lock(), [address])
+
+
+@contextlib.contextmanager
+def running(work: Callable[[int], None], count: int) -> Iterator[Sequence[BaseProcess]]:
+    """Calls each `work(i)` in its own process, which is killed at the end."""
+    clients = [forking.Process(target=work, args=(i,)) for i in range(count)]
     try:
         for client in clients:
             client.start()
-        end = time.monotonic() + 60
-        for client in clients:
-            client.join(max(0, end - time.monotonic()))
-        if [client.exitcode for client in clients] != list(exit_codes):
-            raise AssertionError("a client has failed or hangs")
+        yield clients
     finally:
         for client in clients:
             if client.is_alive():
@@ -114,19 +99,31 @@ def handovers_per_second(make: MakeLock, contenders: int) -> float:
     """Each client releases the lock at once. Taking it twice in a row is no hand-over."""
     name = uuid.uuid4().hex
     holder, handovers = forking.RawValue(ctypes.c_int, -1), forking.RawValue(ctypes.c_int, 0)
-    begin = time.monotonic() + 0.3
+    started = forking.Semaphore(0)
+    go, is_over = forking.Event(), forking.RawValue(ctypes.c_bool, False)
 
     def contend(i: int) -> None:
         lock = make(name, LONG_LEASE)
-        while time.monotonic() < begin + ROUND_SECONDS:
+        started.release()
+        go.wait()
+        while not is_over.value:
             lock.acquire()
-            if holder.value != i and begin <= time.monotonic() < begin + ROUND_SECONDS:
-                handovers.value += 1
+            handovers.value += holder.value != i
             holder.value = i
             lock.release()
 
-    run_all(contend, [0] * contenders)
-    return float(handovers.value) / ROUND_SECONDS
+    with running(contend, contenders) as clients:
+        assert all(started.acquire(timeout=PATIENCE) for _ in clients), "a client has not started"
+        go.set()
+        until("the first hand-overs", lambda: handovers.value >= 2)
+        time.sleep(WARM_UP_SECONDS)
+        before, began = handovers.value, time.monotonic()
+        time.sleep(ROUND_SECONDS)
+        rate = (handovers.value - before) / (time.monotonic() - began)
+        is_over.value = True
+        until("the queue is empty", lambda: not any(client.is_alive() for client in clients))
+        assert all(client.exitcode == 0 for client in clients), "a client has failed"
+    return float(rate)
 
 
 def takeover_seconds(make: MakeLock) -> list[float]:
@@ -141,7 +138,10 @@ def takeover_seconds(make: MakeLock) -> list[float]:
         lock.acquire()
         is_held[i].set()
         time.sleep(SHORT_LEASE / 4)
-        lock.renew()
+        if isinstance(lock, EtcdLock):
+            lock.renew()
+        else:
+            lock.acquire()  # it resumes the claim
         died[i] = time.monotonic()
         os.kill(os.getpid(), signal.SIGKILL)
 
@@ -152,36 +152,33 @@ def takeover_seconds(make: MakeLock) -> list[float]:
         taken[i] = time.monotonic()
         lock.release()
 
-    run_all(lambda i: hold(i) if i < DEATHS else wait(i - DEATHS),
-            [-signal.SIGKILL] * DEATHS + [0] * DEATHS)
+    with running(lambda i: hold(i) if i < DEATHS else wait(i - DEATHS), 2 * DEATHS):
+        until("each waiter has its lock", lambda: all(taken), pause=0.1)
+    assert all(died), "a holder has failed"
     return [b - a for a, b in zip(died, taken, strict=True)]
 
 
-def compare(locks: pathlib.Path, etcd: str | None, directory: str) -> Iterator[str]:
-    """Yields the lines of the report. Both clusters run throughout, and are used in turns."""
-    with Clusters(directory) as clusters:
-        our_leader = clusters.of_quorate(locks)
-        their_leader = clusters.of_etcd(etcd) if etcd else None
-        ours = our_leader()
-        services: dict[str, MakeLock] = {
-            "quorate": lambda n, s: ExampleLock([ours], n, s),
-            WATCHES_ONLY: lambda n, s: WatchedLock(ours, n, s)}
-        if their_leader:
-            theirs = their_leader()
-            services["etcd"] = lambda n, s: EtcdLock(theirs, n, s)
-            version = Connection(theirs).post("/v3/maintenance/status")["version"]
-            yield f"etcd {version}"
-        else:
-            skip("etcd: name its binary with --etcd")
-        for contenders in CONTENDERS:
-            rounds = [[handovers_per_second(make, contenders) for make in services.values()]
-                      for _ in range(ROUNDS)]
-            for name, rates in zip(services, zip(*rounds, strict=True), strict=True):
-                yield (f"{name}, {contenders} clients: {statistics.median(rates):,.0f} hand-overs "
-                       f"a second ({min(rates):,.0f} to {max(rates):,.0f})")
-        del services[WATCHES_ONLY]  # after a long wait, the example's client also uses a watch
-        for name, make in services.items():
-            times = takeover_seconds(make)
-            yield (f"{name}, from kill -9 of a holder with a lease of {SHORT_LEASE} s to the next "
-                   f"holder: {statistics.median(times):.3f} s ({min(times):.3f} to "
-                   f"{max(times):.3f})")
+class Bench(Comparison):
+    def handovers(self) -> None:
+        with self.clusters("locks"):
+            for count, aim in RATIO_MIN.items():
+                rates = self.in_turns(
+                    lambda subject, at, n=count: handovers_per_second(maker(subject, at), n))
+                for subject, found in rates.items():
+                    self.report(f"{subject}, {count} clients: {spread(found, 0)} a second")
+                for other in list(rates)[1:]:
+                    found = ratios(rates["quorate"], rates[other])
+                    self.report(f"hand-overs of quorate / {other}, {count} clients: "
+                                f"{spread(found)}",
+                                other != "etcd" or statistics.median(found) >= aim, str(aim))
+
+    def takeover(self) -> None:
+        with self.clusters("locks"):
+            for subject, leader in self.leaders.items():
+                times = takeover_seconds(maker(subject, leader()))
+                self.report(f"{subject}, from kill -9 of a holder with a lease of {SHORT_LEASE} s "
+                            f"to the next holder: {spread(times, 3)} s")
+
+
+if __name__ == "__main__":
+    Bench(argparse.ArgumentParser(description=__doc__), ["handovers", "takeover"]).main()

@@ -350,10 +350,11 @@ run_raw_speed() { # 10: the aim of twice the rate of etcd/raft and raft-rs; need
 run_bench() { # 40: the benchmarks build, and watches, imports and deadlines meet their targets
     install_optional peers
     built gcc bench
-    built demo stock bench_keyed_stock && check test/bench/watches.py $demo
     check packages_install notes && built demo notes && check test/bench/importing.py $demo
     local etcd=$PWD/build/bench/etcd
     etcd_install "$etcd" || { skip etcd "Go cannot build it" && etcd=; }
-    built demo bench_deadlines locks &&
-        check test/bench/deadlines.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
+    built demo bench_deadlines && check test/bench/deadlines.py $demo
+    built demo stock bench_keyed_stock &&
+        check test/bench/watches.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
+    built demo locks && check test/bench/lock_services.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
 }

@@ -1,0 +1,67 @@
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""What the benchmarks share that run a service beside an earlier release and etcd."""
+import argparse
+import contextlib
+import pathlib
+import statistics
+import sys
+import tempfile
+from collections.abc import Callable, Iterator, Sequence
+from typing import NoReturn, TypeVar
+
+from cluster import skip
+from groups import Parts
+from service import Clusters
+
+T = TypeVar("T")
+
+
+def spread(values: Sequence[float], digits: int = 2) -> str:
+    return (f"{statistics.median(values):,.{digits}f} ({min(values):,.{digits}f} to "
+            f"{max(values):,.{digits}f})")
+
+
+def ratios(ours: Sequence[float], theirs: Sequence[float]) -> list[float]:
+    return [a / b if b else float("inf") for a, b in zip(ours, theirs, strict=True)]
+
+
+class Comparison(Parts):
+    """Its subjects are "quorate", and if they are given, "baseline" and "etcd"."""
+
+    def __init__(self, parser: argparse.ArgumentParser, parts: Sequence[str]) -> None:
+        super().__init__()
+        parser.add_argument("bin", type=pathlib.Path, metavar="BIN")
+        parser.add_argument("--baseline", type=pathlib.Path, metavar="BIN",
+                            help="the programs of d70280c1")
+        parser.add_argument("--etcd", help="the etcd binary; without it, etcd is left out")
+        parser.add_argument("--dir", default=tempfile.gettempdir(), help="for the logs")
+        parser.add_argument("--rounds", type=int, choices=range(1, 1000), default=7, metavar="N")
+        parser.add_argument("--only", nargs="+", choices=parts, default=parts)
+        self.given = parser.parse_args()
+        self.leaders: dict[str, Callable[[], str]] = {}
+
+    def main(self) -> NoReturn:
+        self.run(self.given.only)
+        sys.exit(3 if self.shortfalls else 0)
+
+    @contextlib.contextmanager
+    def clusters(self, program: str) -> Iterator[None]:
+        """Runs three servers of each subject."""
+        with Clusters(self.given.dir) as clusters:
+            self.leaders = {"quorate": clusters.of_quorate(self.given.bin / program)}
+            if self.given.baseline:
+                self.leaders["baseline"] = clusters.of_quorate(self.given.baseline / program)
+            if self.given.etcd:
+                self.leaders["etcd"] = clusters.of_etcd(self.given.etcd)
+            else:
+                skip("etcd: name its binary with --etcd")
+            yield
+
+    def in_turns(self, measure: Callable[[str, str], T]) -> dict[str, list[T]]:
+        """Calls `measure(subject, address of its leader)` in each round."""
+        results: dict[str, list[T]] = {subject: [] for subject in self.leaders}
+        for _ in range(self.given.rounds):
+            for subject, leader in self.leaders.items():
+                results[subject].append(measure(subject, leader()))
+        return results
