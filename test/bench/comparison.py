@@ -7,7 +7,7 @@ import pathlib
 import statistics
 import sys
 import tempfile
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NoReturn, TypeVar
 
 from cluster import skip
@@ -60,8 +60,13 @@ class Comparison(Parts):
 
     def in_turns(self, measure: Callable[[str, str], T]) -> dict[str, list[T]]:
         """Calls `measure(subject, address of its leader)` in each round."""
-        results: dict[str, list[T]] = {subject: [] for subject in self.leaders}
-        for _ in range(self.given.rounds):
-            for subject, leader in self.leaders.items():
-                results[subject].append(measure(subject, leader()))
+        return self.take_turns(self.leaders, lambda name: measure(name, self.leaders[name]()))
+
+    def take_turns(self, subjects: Iterable[str],
+                   measure: Callable[[str], T]) -> dict[str, list[T]]:
+        """Calls `measure(subject)` in each round. Every second round reverses the order."""
+        results: dict[str, list[T]] = {subject: [] for subject in subjects}
+        for number in range(self.given.rounds):
+            for subject in reversed(results) if number % 2 else results:
+                results[subject].append(measure(subject))
         return results

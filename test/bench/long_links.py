@@ -3,22 +3,20 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Measures latencies and rates over delayed links, with default options (doc/speed.md).
 
-The subjects take turns within each round, and a ratio is the median of the rounds' ratios. Needs
-Linux, root and iproute2. Exits with 3 if a target is missed."""
+BIN has stock, shard_server and quoratectl. Needs Linux, root and iproute2; etcd must be 3.6 or
+later. Exits with 3 if a target is missed."""
 import argparse
 import asyncio
 import contextlib
 import functools
 import json
-import pathlib
 import statistics
-import sys
-import tempfile
 import time
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Iterator
 
 from cluster import (ADD, Client, Cluster, Network, Server, endpoint, isolate, skip, skip_all,
                      until)
+from comparison import Comparison, ratios, spread
 from distant_clusters import Etcd, Stock
 
 Subject = Stock | Etcd
@@ -102,133 +100,103 @@ def group_leader(hosts: Cluster) -> Server:
         (host for host in hosts if host.get("/v1/groups/1/status").get("role") == "leader"), None))
 
 
-class Benchmark:
-    PARTS = ("systems", "latency", "snapshot", "bulk")
-
-    def __init__(self, given: argparse.Namespace) -> None:
-        self.given = given
-        self.releases = {"quorate": given.programs}
-        if given.baseline:
-            self.releases["baseline"] = given.baseline
+class Bench(Comparison):
+    def __init__(self) -> None:
+        super().__init__(argparse.ArgumentParser(description=__doc__),
+                         ["systems", "latency", "snapshot", "bulk"])
+        if not Network.is_possible() or not isolate():
+            skip_all("delayed links, which need /dev/net/tun and network namespaces; run as root")
+        if not self.given.etcd:
+            skip("etcd: name its binary with --etcd")
+        self.releases = {"quorate": self.given.bin}
+        if self.given.baseline:
+            self.releases["baseline"] = self.given.baseline
         self.network = Network(len(REGIONS))
-        self.clusters = contextlib.ExitStack()  # of the current part
-        self.shortfalls: list[str] = []
-        self.points: list[dict[str, object]] = []  # for report.py
 
-    def run(self, part: str) -> None:
+    @contextlib.contextmanager
+    def started(self, size: int, with_etcd: bool = True) -> Iterator[dict[str, Subject]]:
+        """The links have no delay yet."""
         self.network.set_round_trips(lambda *_: 0)
-        with self.clusters:
-            getattr(self, part)()
-
-    def start(self, size: int, with_etcd: bool = True) -> dict[str, Subject]:
         subjects: dict[str, Subject] = {name: Stock(programs, size, self.given.dir)
                                         for name, programs in self.releases.items()}
         if with_etcd and self.given.etcd:
             subjects["etcd"] = Etcd(self.given.etcd, size, self.given.dir)
-        for c in subjects.values():
-            self.clusters.push(c)
-            c.start_in(self.network)
-        return subjects
+        with contextlib.ExitStack() as stack:
+            for c in subjects.values():
+                stack.enter_context(c).start_in(self.network)
+            yield subjects
 
-    def in_turns(self, title: str, measures: Mapping[str, Callable[[], float]]) -> Rounds:
-        rounds: Rounds = {name: [] for name in measures}
-        for _ in range(self.given.rounds):
-            for name, measure in measures.items():
-                rounds[name].append(measure())
-        print(title)
+    def compare(self, title: str, names: Iterable[str], measure: Callable[[str], float]) -> Rounds:
+        rounds = self.take_turns(names, measure)
         for name, values in rounds.items():
-            print(f"  {name:16}{statistics.median(values):7.1f}  "
-                  f"({min(values):.1f} to {max(values):.1f})", flush=True)
+            self.report(f"{title}, {name}: {spread(values, 1)}")
         return rounds
 
-    def time_request(self, title: str, subjects: dict[str, Subject], request: str) -> Rounds:
-        return self.in_turns(f"{title}: {request}, ms", {
-            name: functools.partial(milliseconds, c, request) for name, c in subjects.items()})
+    def time_request(self, subjects: dict[str, Subject], request: str) -> Rounds:
+        return self.compare(f"{request} in ms", subjects,
+                            lambda name: milliseconds(subjects[name], request))
 
-    def judge(self, what: str, ours: list[float], others: list[float], target: float) -> None:
-        ratio = statistics.median(a / b for a, b in zip(ours, others, strict=True))
-        line = f"  {what}: {ratio:.2f} (target: at least {target})"
-        print(line)
-        if ratio < target:
-            self.shortfalls.append(line)
+    def judge(self, what: str, found: list[float], least: float) -> None:
+        self.report(f"{what}: {spread(found)}", statistics.median(found) >= least, str(least))
 
     def systems(self) -> None:
         """The limit is one round trip from the request's node to a commit quorum."""
-        subjects = self.start(len(REGIONS))
-        self.network.set_round_trips(between_regions)
-        for title, (system, quorum) in SYSTEMS.items():
-            if title != "Majority":
-                subjects.pop("etcd", None)
-                for c in subjects.values():
-                    c.ctl("system", system)
-            for request, (_, id) in REQUESTS.items():
-                rounds = self.time_request(title, subjects, request)
-                self.points.append({
-                    "what": title, "request": request,
-                    "limit": max(between_regions(id, member) for member in quorum),
-                    **{name: statistics.median(times) for name, times in rounds.items()}})
+        points = []
+        with self.started(len(REGIONS)) as subjects:
+            self.network.set_round_trips(between_regions)
+            for title, (system, quorum) in SYSTEMS.items():
+                self.report(f"{title}:")
+                if title != "Majority":
+                    subjects.pop("etcd", None)
+                    for c in subjects.values():
+                        c.ctl("system", system)
+                for request, (_, id) in REQUESTS.items():
+                    rounds = self.time_request(subjects, request)
+                    points.append({
+                        "what": title, "request": request,
+                        "limit": max(between_regions(id, member) for member in quorum),
+                        **{name: statistics.median(times) for name, times in rounds.items()}})
+        print("[\n  " + ",\n  ".join(map(json.dumps, points)) + "\n]")  # for report.py
 
     def latency(self) -> None:
-        subjects = self.start(3)
-        self.network.set_round_trips(lambda *_: ROUND_TRIP)
-        for request in REQUESTS:
-            times = self.time_request("Three nodes", subjects, request)["quorate"]
-            self.judge(f"a round trip / {request.lower()}", [ROUND_TRIP] * len(times), times, 0.9)
+        with self.started(3) as subjects:
+            self.network.set_round_trips(lambda *_: ROUND_TRIP)
+            for request in REQUESTS:
+                times = self.time_request(subjects, request)["quorate"]
+                self.judge(f"round trip / {request.lower()}", [ROUND_TRIP / t for t in times], 0.9)
 
     def snapshot(self) -> None:
-        subjects = self.start(3)
-        for c in subjects.values():
-            c[3].kill()
-            with contextlib.closing(Client(c[1].at)) as client:
-                for key in range(STATE_VALUES):
-                    c.write(client, str(key), STATE_VALUE_BYTES)
-        self.network.set_round_trips(lambda *link: ROUND_TRIP if 3 in link else 0)
-        rounds = self.in_turns("Snapshot transfer, MB/s", {
-            name: functools.partial(snapshot_rate, c, self.network)
-            for name, c in subjects.items()})
+        with self.started(3) as subjects:
+            for c in subjects.values():
+                c[3].kill()
+                with contextlib.closing(Client(c[1].at)) as client:
+                    for key in range(STATE_VALUES):
+                        c.write(client, str(key), STATE_VALUE_BYTES)
+            self.network.set_round_trips(lambda *link: ROUND_TRIP if 3 in link else 0)
+            rounds = self.compare("MB/s", subjects,
+                                  lambda name: snapshot_rate(subjects[name], self.network))
         if "etcd" in rounds:
-            self.judge("snapshot of quorate / etcd", rounds["quorate"], rounds["etcd"], 0.8)
+            self.judge("snapshot of quorate / etcd", ratios(rounds["quorate"], rounds["etcd"]), 0.8)
 
     def bulk(self) -> None:
         value = "x" * BULK_BYTES
-        measures = {}
-        for name, nodes in self.start(3, with_etcd=False).items():
-            hosts = self.clusters.enter_context(Cluster(
-                self.releases[name] / "shard_server", "--trust-network", parent=self.given.dir))
-            self.network.place(hosts)
-            for host in hosts:
-                host.start("--found", hosts.members(), "--create", 1, "--stable-after", 2000)
-            hosts.await_ready()
-            measures[f"{name} node"] = functools.partial(
-                bulk_rate, nodes.leader, ADD[0], {"article": value, "count": 1})
-            measures[f"{name} host"] = functools.partial(
-                bulk_rate, functools.partial(group_leader, hosts), "/v1/groups/1/commands/put",
-                {"key": "nail", "value": value})
-        self.network.set_round_trips(lambda *_: ROUND_TRIP)
-        rounds = self.in_turns(f"Writes of {BULK_BYTES:,} bytes to one group, MB/s", measures)
-        self.judge("writes of a host / a node", rounds["quorate host"], rounds["quorate node"], 0.9)
-
-
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("programs", type=pathlib.Path, help="has stock, shard_server, quoratectl")
-    parser.add_argument("--baseline", type=pathlib.Path, help="the same of an earlier release")
-    parser.add_argument("--etcd", help="the path of etcd 3.6 or later")
-    parser.add_argument("--dir", default=tempfile.gettempdir(), help="the directory for the logs")
-    parser.add_argument("--rounds", type=int, default=7)
-    parser.add_argument("--only", nargs="+", choices=Benchmark.PARTS, default=Benchmark.PARTS)
-    given = parser.parse_args()
-    if not Network.is_possible() or not isolate():
-        skip_all("delayed links, which need /dev/net/tun and network namespaces; run as root")
-    if not given.etcd:
-        skip("the comparison with etcd: --etcd is not given")
-    benchmark = Benchmark(given)
-    for part in given.only:
-        benchmark.run(part)
-    print("\nShort of its target:", *benchmark.shortfalls or ["  nothing"], sep="\n")
-    print("\n[\n  " + ",\n  ".join(map(json.dumps, benchmark.points)) + "\n]")
-    sys.exit(3 if benchmark.shortfalls else 0)
+        loads = {}
+        with self.started(3, with_etcd=False) as subjects:
+            for name, nodes in subjects.items():
+                hosts = nodes.enter_context(Cluster(
+                    self.releases[name] / "shard_server", "--trust-network", parent=self.given.dir))
+                self.network.place(hosts)
+                for host in hosts:
+                    host.start("--found", hosts.members(), "--create", 1, "--stable-after", 2000)
+                hosts.await_ready()
+                loads[f"{name} node"] = nodes.leader, ADD[0], {"article": value, "count": 1}
+                loads[f"{name} host"] = (functools.partial(group_leader, hosts),
+                                         "/v1/groups/1/commands/put", {"key": "a", "value": value})
+            self.network.set_round_trips(lambda *_: ROUND_TRIP)
+            rounds = self.compare("MB/s", loads, lambda name: bulk_rate(*loads[name]))
+        self.judge("writes of a host / a node",
+                   ratios(rounds["quorate host"], rounds["quorate node"]), 0.9)
 
 
 if __name__ == "__main__":
-    main()
+    Bench().main()

@@ -35,7 +35,7 @@ inline int run(bool inline_writes, double waits_max) {
     auto const each = median(rounds).each;
     std::printf(
         "One %swrite takes %.1f system calls (budget: %.0f), and a thread waits %.1f times "
-        "(budget: %.0f).\n",
+        "(budget: %.1f).\n",
         inline_writes ? "inline " : "", each.calls, calls_max, each.waits, waits_max);
     return each.calls <= calls_max && each.waits <= waits_max ? 0 : 1;
 }

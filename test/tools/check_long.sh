@@ -347,14 +347,17 @@ run_raw_speed() { # 10: the aim of twice the rate of etcd/raft and raft-rs; need
 
 # === bench: speed
 
-run_bench() { # 40: the benchmarks build, and watches, imports and deadlines meet their targets
+run_bench() { # 55: the benchmarks build, and those of services meet their targets
     install_optional peers
     built gcc bench
     check packages_install notes && built demo notes && check test/bench/importing.py $demo
     local etcd=$PWD/build/bench/etcd
-    etcd_install "$etcd" || { skip etcd "Go cannot build it" && etcd=; }
+    etcd_install "$etcd" || { skip etcd "its build needs Go 1.21 or later" && etcd=; }
     built demo bench_deadlines && check test/bench/deadlines.py $demo
     built demo stock bench_keyed_stock &&
         check test/bench/watches.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
     built demo locks && check test/bench/lock_services.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
+    built demo stock shard_server quoratectl &&
+        check test/bench/long_links.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
+    built demo stock bench_cow_stock bench_service && check test/bench/large.py $demo
 }
