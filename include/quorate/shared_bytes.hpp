@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <cstring>
 #include <new>
+#include <quorate/codecs/block_cache.hpp>
 #include <span>
 #include <utility>
 
@@ -31,8 +32,8 @@ public:
     /// A buffer of `size` uninitialised bytes, for the caller to fill through `mutable_data`.
     /// Throws std::bad_alloc.
     static shared_bytes allocate(std::size_t size) {
-        void* memory = ::operator new(sizeof(block) + size);
-        auto* b = ::new (memory) block{};
+        auto const memory = codecs::allocate_block(sizeof(block) + size, size / 8);
+        auto* b = ::new (memory.data) block{memory.size};
         return shared_bytes{b, reinterpret_cast<std::byte*>(b + 1), size};
     }
 
@@ -65,10 +66,8 @@ public:
         return *this;
     }
     ~shared_bytes() {
-        if (block_ && block_->references.fetch_sub(1, std::memory_order_acq_rel) == 1) {
-            block_->~block();
-            ::operator delete(block_);
-        }
+        if (block_ && block_->references.fetch_sub(1, std::memory_order_acq_rel) == 1)
+            codecs::free_block({reinterpret_cast<std::byte*>(block_), block_->allocated});
     }
 
     /// Precondition: unique(). If a shared buffer were written to, another thread could read it
@@ -97,6 +96,7 @@ public:
 
 private:
     struct alignas(std::max_align_t) block {
+        std::size_t allocated = 0;  ///< in bytes, including this header
         std::atomic<std::uint32_t> references{1};
     };
 

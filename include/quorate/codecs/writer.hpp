@@ -8,10 +8,12 @@
 #include <cstdint>
 #include <cstring>
 #include <memory>
+#include <quorate/codecs/block_cache.hpp>
 #include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/little_endian.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
+#include <span>
 #include <string_view>
 #include <utility>
 
@@ -37,35 +39,46 @@ public:
         swap(taken);
         return *this;
     }
+    ~byte_buffer() {
+        if (block_.data) free_block(block_);
+    }
 
     void append(bytes_view v) {
-        if (capacity_ - size_ < v.size()) grow(size_ + v.size());
-        if (!v.empty()) std::memcpy(data_.get() + size_, v.data(), v.size());
+        if (block_.size - size_ < v.size()) grow(size_ + v.size());
+        if (!v.empty()) std::memcpy(block_.data + size_, v.data(), v.size());
         size_ += v.size();
     }
-    /// Keeps the memory.
+    /// The memory after the end. `commit` appends the bytes that the caller has stored there.
+    std::span<std::byte> room() const { return {block_.data + size_, block_.size - size_}; }
+    void commit(std::size_t size) { size_ += size; }
+    /// These two keep the memory.
     void truncate(std::size_t size) { size_ = size; }
+    void remove_prefix(std::size_t size) {
+        size_ -= size;
+        if (size != 0) std::memmove(block_.data, block_.data + size, size_);
+    }
+    /// Moves the bytes to memory of this size, or up to `slack` more. Precondition: they fit.
+    void reallocate(std::size_t size, std::size_t slack) {
+        auto const old = std::exchange(block_, allocate_block(size, slack));
+        if (size_ != 0) std::memcpy(block_.data, old.data, size_);
+        free_block(old);
+    }
     std::size_t size() const { return size_; }
-    bytes_view view() const { return {data_.get(), size_}; }
+    std::size_t capacity() const { return block_.size; }
+    bytes_view view() const { return {block_.data, size_}; }
 
 private:
     [[gnu::noinline]] void grow(std::size_t least) {
         // The extra room keeps a small field after a large one from causing a second copy.
-        auto const capacity = std::max({std::size_t{64}, 2 * capacity_, least + least / 64});
-        auto larger = std::make_unique_for_overwrite<std::byte[]>(capacity);
-        if (size_ != 0) std::memcpy(larger.get(), data_.get(), size_);
-        data_ = std::move(larger);
-        capacity_ = capacity;
+        reallocate(std::max({std::size_t{64}, 2 * block_.size, least + least / 64}), least / 8);
     }
     void swap(byte_buffer& other) {
-        std::swap(data_, other.data_);
+        std::swap(block_, other.block_);
         std::swap(size_, other.size_);
-        std::swap(capacity_, other.capacity_);
     }
 
-    std::unique_ptr<std::byte[]> data_;
+    raw_block block_;
     std::size_t size_ = 0;
-    std::size_t capacity_ = 0;
 };
 
 /// Who gets what a writer has written, a piece at a time.

@@ -76,14 +76,11 @@ public:
         silent_since_ = pinged_ = now;
         bytes_until_ping_ = unsent();
     }
-    std::size_t unsent() const { return output_.size() - taken_; }
+    std::size_t unsent() const { return sending_.size() - taken_ + output_.size(); }
     /// Appends the next bytes for the socket. Call it once the earlier ones are written.
     void take_output(std::string& out, std::size_t bytes_max, instant now) {
         auto const size = std::min(unsent(), bytes_max);
-        out.append(output_, taken_, size);
-        taken_ += size;
-        if (unsent() <= taken_) output_.erase(0, std::exchange(taken_, 0));
-        if (output_.empty() && kept_bytes_max < output_.capacity()) std::string{}.swap(output_);
+        for (auto left = size; left != 0;) left -= take_piece(out, left);
         // A server cannot answer a ping that still waits behind a large command.
         if (silent_since_ && bytes_until_ping_ != 0) silent_since_ = now;
         bytes_until_ping_ -= std::min(bytes_until_ping_, size);
@@ -123,11 +120,24 @@ private:
         ping_times_[pings_answered_++ % ping_times_.size()] = took;
         round_trip_ = *std::min_element(ping_times_.begin(), ping_times_.end());
     }
+    std::size_t take_piece(std::string& out, std::size_t bytes_max) {
+        if (sending_.empty()) sending_.swap(output_);
+        auto const size = std::min(sending_.size() - taken_, bytes_max);
+        out.append(sending_, taken_, size);
+        taken_ += size;
+        if (taken_ == sending_.size()) {
+            taken_ = 0;
+            sending_.clear();
+            if (kept_bytes_max < sending_.capacity()) std::string{}.swap(sending_);
+        }
+        return size;
+    }
 
     link_id id_;
     server_address at_;
     std::string output_;
-    std::size_t taken_ = 0;  ///< bytes at the start of `output_`
+    std::string sending_;    ///< precedes `output_`; with two buffers, no bytes move within one
+    std::size_t taken_ = 0;  ///< bytes at the start of `sending_`
     std::size_t bytes_until_ping_ = 0;
     frame_writer writer_;
     std::string response_;

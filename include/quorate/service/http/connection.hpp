@@ -28,6 +28,7 @@
 #include <quorate/service/port/client_memory.hpp>
 #include <quorate/service/port/client_stream.hpp>
 #include <quorate/service/port/turns.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 #include <tuple>
@@ -55,6 +56,9 @@ struct upgrade_state {
 /// TLS and its limits, and calls these functions on its strand.
 struct upgraded_protocol {
     std::function<void(std::string_view)> receive;
+    /// Memory for the next input, or none. `commit` receives the bytes that were read into it.
+    std::function<std::span<std::byte>()> room;
+    std::function<void(std::size_t)> commit;
     /// Moves output to the string, until that has so many bytes.
     std::function<void(std::string&, std::size_t)> take;
     std::function<upgrade_state()> state;
@@ -224,6 +228,7 @@ private:
     friend http_responder;
     static constexpr std::size_t write_bytes_max = 256U << 10U;
     static constexpr int reads_at_once = 16;
+    static constexpr std::size_t in_place_bytes_min = 128U << 10U;
     static constexpr std::size_t kept_bytes_max = 16U << 10U;  ///< of an idle output buffer
 
     void start_metering(port_meter& meter) {
@@ -368,10 +373,17 @@ private:
             return stream_.open(size, [this](std::string_view s) { conversation_.receive(s); });
         for (int reads = 1; stream_.open(size, std::ref(upgrade_->receive)); ++reads) {
             bool const has_more = size == stream_.read_bytes_max() && reads < reads_at_once;
-            if (!has_more || !upgrade_->state().wants_input) return true;
+            if (!has_more || !upgrade_->state().wants_input || read_in_place()) return true;
             size = stream_.read_now();
         }
         return false;
+    }
+    /// Reads a large request with one system call and without a copy. False if none is arriving.
+    bool read_in_place() {
+        auto const room = stream_.tls() ? std::span<std::byte>{} : upgrade_->room();
+        if (room.size() < in_place_bytes_min) return false;
+        upgrade_->commit(stream_.read_now(room));
+        return true;
     }
     void fetch_body() {
         if (std::exchange(is_.fetching, true)) return;

@@ -76,7 +76,12 @@ public:
 
     /// Call it only after `advance` has asked for more, or while `has_input` is false, so that the
     /// input stays bounded.
-    void receive(std::string_view bytes) { input_ += bytes; }
+    void receive(std::string_view bytes) {
+        bool const is_within_body = phase_ == phase::body && !chunks_ && input_.empty() &&
+                                    body_.size() + bytes.size() <= request_.head.content_length;
+        if (is_within_body) body_.append(bytes);
+        else input_ += bytes;
+    }
     bool has_input() const { return !input_.empty(); }
     /// Whether the whole body has arrived with its head. For use inside `reserve`.
     bool has_whole_body() const {

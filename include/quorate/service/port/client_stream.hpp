@@ -98,10 +98,12 @@ public:
     }
     /// Reads what has arrived, without waiting, and returns its size for `open`. After an error it
     /// is 0, and the next `read` fails.
-    std::size_t read_now() {
+    std::size_t read_now() { return read_now(std::as_writable_bytes(std::span{input_})); }
+    /// The same into the caller's memory. Nothing is decrypted.
+    std::size_t read_now(std::span<std::byte> room) {
         error_code ignored;
         if (!socket_.non_blocking()) socket_.non_blocking(true, ignored);
-        return socket_.read_some(boost::asio::buffer(input_), ignored);
+        return socket_.read_some(boost::asio::buffer(room.data(), room.size()), ignored);
     }
     /// The bytes of the last read, as they arrived.
     std::string_view received(std::size_t size) const { return {input_.data(), size}; }

@@ -17,6 +17,7 @@
 #include <quorate/service/port/right.hpp>
 #include <quorate/service/stream/frames.hpp>
 #include <quorate/service/stream/messages.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -47,6 +48,13 @@ public:
     void receive(std::string_view bytes) {
         if (!is_finishing_) input_.receive(bytes);
     }
+    /// `receive` without a copy: store bytes in `room`, and `commit` them before any other call.
+    /// The room is empty unless a large body has been admitted and is arriving.
+    std::span<std::byte> room() {
+        if (expected_bytes() <= small_bytes) return {};
+        return input_.room(expected_bytes());
+    }
+    void commit(std::size_t size) { input_.commit(size); }
 
     /// The next request, which needs one `answer` unless it is a cancel. `has_room(bytes)` says
     /// whether a large body may be collected.

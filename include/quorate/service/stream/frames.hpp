@@ -17,6 +17,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -102,21 +103,31 @@ public:
     void receive(std::string_view bytes) {
         auto const skipped = std::min(to_skip_, bytes.size());
         to_skip_ -= skipped;
-        input_.erase(0, begin_);
-        begin_ = 0;
-        input_.append(bytes.substr(skipped));
+        remove_popped();
+        input_.append(bytes_of(bytes.substr(skipped)));
     }
+    /// Memory for the rest of the next frame's body and a little more, so that a socket can store
+    /// it in place; it may be empty. Call `commit` next. Invalidates the result of `body`.
+    std::span<std::byte> room(std::size_t body_bytes) {
+        assert(frame_head::bytes <= buffered());
+        remove_popped();
+        auto const present = std::min(body_bytes, buffered() - frame_head::bytes);
+        auto const all = input_.room();
+        return all.first(std::min(all.size(), body_bytes - present + read_bytes_max));
+    }
+    /// So many bytes were stored in `room`.
+    void commit(std::size_t size) { input_.commit(size); }
     /// The head of the next frame, once it has arrived.
     std::optional<frame_head> head() const {
         if (buffered() < frame_head::bytes) return std::nullopt;
-        reader in{bytes_of(input_).subspan(begin_)};
+        reader in{input_.view().subspan(begin_)};
         return frame_head{in.u32(), in.u64(), frame_kind{in.u8()}, in.u64()};
     }
     /// The body of that frame, once it has arrived. It is valid until the next `receive`.
     std::optional<bytes_view> body(frame_head const& head) const {
         assert(frame_head::bytes <= buffered());
         if (buffered() - frame_head::bytes < head.size) return std::nullopt;
-        return bytes_of(input_).subspan(begin_ + frame_head::bytes, head.size);
+        return input_.view().subspan(begin_ + frame_head::bytes, head.size);
     }
     /// Removes that frame, whether or not its body has arrived.
     void pop(frame_head const& head) {
@@ -138,24 +149,26 @@ public:
         auto const needed = frame_head::bytes + body_bytes + read_bytes_max;
         if (needed <= capacity() && capacity() <= std::max(needed, kept_bytes_max) + read_bytes_max)
             return;
-        std::string fitted;
-        fitted.reserve(needed);
-        fitted.append(input_, begin_).swap(input_);
-        begin_ = 0;
+        remove_popped();
+        input_.reallocate(std::max(needed, buffered()), slack_bytes_max);
     }
     /// Frees the memory that a large frame has left. Invalidates the result of `body`.
     void trim() {
         if (input_.capacity() <= kept_bytes_max || buffered() > kept_bytes_max / 2) return;
-        std::string{input_, begin_}.swap(input_);
-        begin_ = 0;
+        remove_popped();
+        input_.reallocate(buffered(), 0);
     }
 
 private:
     static constexpr std::size_t kept_bytes_max = 64U << 10U;
     static constexpr std::size_t read_bytes_max = 16U << 10U;  ///< may follow the end of a frame
     static constexpr std::size_t fitted_bytes_max = 128U << 20U;
+    /// Of a reused buffer. The budget for arriving bodies does not count it.
+    static constexpr std::size_t slack_bytes_max = 3U << 10U;
 
-    std::string input_;
+    void remove_popped() { input_.remove_prefix(std::exchange(begin_, 0)); }
+
+    codecs::byte_buffer input_;
     std::size_t begin_ = 0;
     std::size_t to_skip_ = 0;
 };

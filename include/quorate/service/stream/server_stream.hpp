@@ -67,6 +67,8 @@ public:
         connection_.upgrade(
             stream_protocol,
             {.receive = [this](std::string_view bytes) { conversation_->receive(bytes), run(); },
+             .room = [this] { return conversation_->room(); },
+             .commit = [this](std::size_t size) { commit(size); },
              .take = [this](std::string& out, std::size_t most) { take(out, most); },
              .state =
                  [this] {
@@ -93,6 +95,10 @@ private:
                 request->what);
         memory_.expect_body(conversation_->expected_bytes());
         memory_.hold(conversation_->bytes());
+    }
+    void commit(std::size_t size) {
+        conversation_->commit(size);
+        run();
     }
     void take(std::string& out, std::size_t bytes_max) {
         conversation_->take(out, bytes_max);
