@@ -35,7 +35,7 @@ quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/command_guards.cpp unit/
     unit/quorum_kind.cpp unit/term_policy.cpp unit/work_progress.cpp unit/driver unit/node
     unit/deadlines.cpp unit/timing)
 quorate_unit(network unit/example_kv unit/example_quoratectl unit/json.cpp unit/service
-    unit/transports)
+    unit/transports unit/cow_map.cpp)
 quorate_unit(quorums unit/analysis unit/bench unit/example_witness unit/quorums)
 quorate_unit(kits unit/testing)
 quorate_unit(autopilots unit/cataloging unit/piloting)
@@ -53,8 +53,8 @@ endif()
 # The largest suites come first, so that no large unit is left alone on one CPU at the end. TSan
 # gets the code that has threads.
 quorate_stage(quick)
-set(threaded_node admin_server autopilot_threads deferred_apply instantiation late_signal real
-    server threaded tokens)
+set(threaded_node admin_server autopilot_threads background_saves deferred_apply instantiation
+    late_signal real server threaded tokens)
 list(TRANSFORM threaded_node REPLACE .+ "library/node/\\0.cpp")
 quorate_suite(node_tests 1200 library/node EXCEPT ${elsewhere} LINK quorate::service
     TSAN ${threaded_node})
@@ -327,6 +327,7 @@ foreach(name bench catch_up commit_index frozen_store growth kv_floor raw_node r
     quorate_bench(${name})
 endforeach()
 quorate_bench(admin quorate::compiled quorate::service)
+quorate_bench(cow_stock quorate::serve)
 quorate_bench(deadlines quorate::compiled quorate::hosted)
 quorate_bench(failover quorate::compiled)
 quorate_bench(keyed_stock quorate::serve)

@@ -157,6 +157,7 @@ struct failed {
 /// The state machine or its snapshots are probably set up wrongly. For example, a load would lose
 /// the machine's settings (snapshottable_machine), or its initial state may differ from that of the
 /// others. The text names the remedy. Each cause is reported once, when the node starts or joins.
+/// A snapshot that pauses writes for 100 ms is also reported, and again when the pause has doubled.
 /// An observer without a function for this event receives it as a `notice`.
 struct machine_warning : notice {
     node_id id;  ///< this node or host

@@ -196,6 +196,9 @@ concept machine_factory =
 /// another thread, and may outlive the machine, so the two must share nothing that `apply` changes.
 /// A copy will do for a small state: `my_machine freeze() const { return *this; }`. Without
 /// `freeze` commands and queries wait until the state is saved.
+///
+/// An aggregate that contains a `cow_map` needs no `freeze`. Nor does a machine whose own `save`
+/// writes such maps, if it declares `static constexpr bool saves_cow_maps = true`.
 template <class M>
 concept freezable_machine =
     requires(M const& m, std::remove_cvref_t<decltype(m.freeze())> const& frozen, writer& out) {

@@ -92,7 +92,7 @@ PARTS = {
          # The only contracts that the protocol knows.
          "decisions": Layer("quorum_kind.hpp quorum_system.hpp term_policy.hpp", "values codecs",
                             "protocol"),
-         "contracts": Layer("clock.hpp codec.hpp command_guards.hpp deadlines.hpp "
+         "contracts": Layer("clock.hpp codec.hpp command_guards.hpp cow_map.hpp deadlines.hpp "
                             "log_store.hpp log_stores/files.hpp observer.hpp snapshot_store.hpp "
                             "state_machine.hpp transport.hpp with_time.hpp timing/ "
                             "machines/adapted.hpp machines/check_types.hpp machines/markers.hpp "

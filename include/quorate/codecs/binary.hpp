@@ -132,6 +132,8 @@ template <class Container>
 void write_elements(writer& out, Container const& values) {
     using element = typename Container::value_type;
     out.u32(static_cast<std::uint32_t>(values.size()));
+    if constexpr (deferral<Container>::is_possible)
+        if (deferral<Container>::defer_elements(out, values)) return;
     if constexpr (byte_like<element> && std::ranges::contiguous_range<Container>)
         out.bytes(std::as_bytes(std::span{values}));
     else if constexpr (shape<Container>::is == kind::map)

@@ -8,6 +8,9 @@
 #include <cstddef>
 #include <new>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::codecs {
 
 /// Memory from `operator new`.
@@ -20,7 +23,7 @@ struct raw_block {
 /// the page faults of a new block cost several times as much as filling it.
 ///
 /// Thread-safe. No thread waits: while another thread uses the cache, it uses the allocator. The
-/// destructor is trivial, so that static objects can still free their buffers; call `close`.
+/// destructor is trivial, so that static objects can still free their buffers at exit.
 class block_cache {
 public:
     static constexpr std::size_t block_bytes_min = 256U << 10U;
@@ -39,22 +42,15 @@ public:
     void give(raw_block block) noexcept {
         if (block.size < block_bytes_min || bytes_max / 2 < block.size || !try_lock())
             return ::operator delete(block.data);
-        shrink_to(bytes_max - block.size);
+        while (bytes_max < bytes_ + block.size) ::operator delete(remove(0).data);
         blocks_[count_++] = block;
         bytes_ += block.size;
         unlock();
-    }
-    /// Frees all blocks, and keeps no later ones. Does nothing while another thread uses the cache.
-    void close() noexcept {
-        if (try_lock()) shrink_to(0);
     }
 
 private:
     bool try_lock() { return !is_locked_.exchange(true, std::memory_order_acquire); }
     void unlock() { is_locked_.store(false, std::memory_order_release); }
-    void shrink_to(std::size_t bytes) {
-        while (bytes < bytes_) ::operator delete(remove(0).data);
-    }
     raw_block remove(std::size_t i) {
         auto const block = blocks_[i];
         for (--count_; i != count_; ++i) blocks_[i] = blocks_[i + 1];
@@ -81,12 +77,6 @@ inline constexpr bool caches_blocks =
 /// One cache serves the whole process, so idle memory does not grow with nodes or connections.
 inline constinit block_cache process_block_cache;
 
-/// Keeps leak checkers quiet, and returns the memory of a library that is unloaded.
-struct block_cache_closer {
-    ~block_cache_closer() { process_block_cache.close(); }
-};
-inline constinit block_cache_closer close_block_cache_at_exit;
-
 /// Returns `size` uninitialized bytes, and at most `slack` more. Throws std::bad_alloc.
 [[gnu::noinline]] inline raw_block allocate_block(std::size_t size, std::size_t slack) {
     if (block_cache::block_bytes_min <= size)
@@ -99,5 +89,7 @@ inline constinit block_cache_closer close_block_cache_at_exit;
 }
 
 }  // namespace quorate::inline v1::codecs
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -16,6 +16,7 @@ struct contents {
     std::uint32_t users = 0;         ///< `user` fields, in the alternative that has the most
     bool has_marker = false;         ///< a `release` or `with_time`
     bool has_hook = false;
+    bool has_deferral = false;  ///< a `cow_map` that can be saved in the background
 
     /// False if the type has the same encoding in every release.
     constexpr bool may_grow() const { return 1 < newest_field || has_hook; }
@@ -25,6 +26,7 @@ struct contents {
         else if (users < part.users) users = part.users;
         has_marker = has_marker || part.has_marker;
         has_hook = has_hook || part.has_hook;
+        has_deferral = has_deferral || part.has_deferral;
     }
 };
 
@@ -35,7 +37,7 @@ template <class T, class... Part>
 inline constexpr contents contents_of<T, type_list<Part...>> = [] {
     constexpr kind is = shape<T>::is;
     contents all{is == kind::since ? shape<T>::extent : 1, std::same_as<T, user> ? 1U : 0U,
-                 is == kind::release, is == kind::hook};
+                 is == kind::release, is == kind::hook, deferral<T>::is_possible};
     (all.add(contents_of<Part>, is == kind::variant), ...);
     return all;
 }();

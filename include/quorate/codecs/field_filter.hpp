@@ -53,6 +53,10 @@ struct field_access {
     static std::uint8_t& names_read(Reader& in) {
         return in.names_read_;
     }
+    template <class Writer>
+    static auto const& taker(Writer const& out) {
+        return out.to_;
+    }
     /// See `piece_taker::announce_file`.
     template <class Writer>
     static void announce_file(Writer& out, std::uint64_t size, char const* path) {

@@ -181,6 +181,13 @@ struct encoded_as {
     using type = T;
 };
 
+/// Specialized for a container whose elements a `recorder` can encode later (cow_map.hpp).
+template <class T>
+struct deferral {
+    static constexpr bool is_possible = false;
+};
+class recorder;
+
 template <class T, class Indices>
 struct fields_of;
 template <class T, std::size_t... I>

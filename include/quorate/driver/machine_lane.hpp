@@ -222,6 +222,15 @@ public:
         hosted_.run(turn_,
                     {&clock_, [](void* clock) { return static_cast<clock_type*>(clock)->now(); }});
     }
+    /// Times a job that has the machine for itself. The simulator's `now` may inject a fault,
+    /// which a measurement for the log must not do.
+    hosts_clock stopwatch() {
+        return {&clock_, [](void* clock) -> instant {
+                    auto& c = *static_cast<clock_type*>(clock);
+                    if constexpr (requires { instant{c.peek()}; }) return instant{c.peek()};
+                    else return c.now();
+                }};
+    }
     /// What the commands of the turn gave. Valid between `run` and `end`.
     turn_results results() { return hosted_.results(); }
     /// When the last turn was made.

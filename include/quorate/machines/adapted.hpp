@@ -46,6 +46,21 @@ void save_with(codecs::field_filter fields, State const& state, writer& out) {
     notes.has_omitted = notes.has_omitted || fields.release < filter->needed;
 }
 
+template <class M>
+concept declares_cow_maps = requires { requires M::saves_cow_maps; };
+/// Such a machine is frozen by saving it into memory, except for the elements of its `cow_map`s.
+template <class M>
+concept freezes_by_recording =
+    declares_cow_maps<M> || (saves_fields<M> && codable<M> && codecs::contents_of<M>.has_deferral);
+
+/// `Recorder` is a parameter because only cow_map.hpp includes its definition.
+template <class M, class Recorder = codecs::recorder>
+auto record_state(codecs::field_filter fields, M const& machine) {
+    Recorder state{fields};
+    machines::save_with(fields, machine, state.out());
+    return state.take();
+}
+
 /// Compares what a writer hands on with the expected bytes.
 struct byte_comparison {
     bytes_view expected;  ///< those that are still to come
@@ -250,7 +265,7 @@ public:
         else machines::save_with(fields(), machine_, out);
     }
     auto freeze() const
-        requires machines::freezes<M> || has_files
+        requires machines::freezes<M> || has_files || machines::freezes_by_recording<M>
     {
         struct frozen {
             codecs::field_filter fields;
@@ -328,6 +343,8 @@ private:
     auto frozen_state() const {
         if constexpr (has_files) return files::freeze(machine_);
         else if constexpr (machines::freezes<M>) return machine_.freeze();
+        else if constexpr (machines::freezes_by_recording<M>)
+            return machines::record_state(fields(), machine_);
     }
 
     /// While its store is being replaced, a machine has no position (rule: loads-in-place-restart).
@@ -453,7 +470,7 @@ concept plain_machine = is_adapted<M> || wrapping_machine<M> ||
                         (applies_whole<M> && !takes_context<M, typename M::command> &&
                          !has_markers<typename M::command> && !has_time<typename M::command> &&
                          snapshottable_machine<M> && !deferring_machine<M> &&
-                         (!in_place_machine<M> || embeds_machine<M>));
+                         !declares_cow_maps<M> && (!in_place_machine<M> || embeds_machine<M>));
 
 /// The type in which the driver runs `M`.
 template <class M>

@@ -70,8 +70,8 @@ public:
     bool is_verifying() const { return job_ == job::verify; }
     /// The next job may be started now. True once for each.
     bool start_job() { return is_busy() && !std::exchange(runs_, true); }
-    /// Blocks.
-    void run(hosted_machine& machine) {
+    /// Blocks. Without a clock, `pause` is zero.
+    void run(hosted_machine& machine, hosts_clock clock = {}) {
         if (is_verifying()) {
             damage_ = guarded("the snapshot store", [&] { return read_before(); });
             return;
@@ -84,8 +84,8 @@ public:
                 if (auto f = machine.use_postponed_level()) return f;
                 if (auto f = machine.state_digest(digest_)) return f;
             }
-            if (job_ == job::freeze) return machine.freeze();
-            return job_ == job::save ? save(machine) : finish(machine);
+            if (job_ == job::freeze) return timed(clock, [&] { return machine.freeze(); });
+            return job_ == job::save ? save(machine, clock) : finish(machine);
         });
         if (!failed_) return;
         draft_.reset();
@@ -118,6 +118,8 @@ public:
                 (std::uint64_t{made_.digest.checksum} << 32U) ^ made_.digest.bytes};
     }
     instant since() const { return since_; }
+    /// How long the machine's `freeze`, or else its `save`, kept commands waiting.
+    duration pause() const { return pause_; }
     failure take_failure() { return std::exchange(failed_, {}); }
     /// The snapshot before this one, and why it cannot be read; no failure if it can.
     std::pair<snapshot_id, failure> take_damage() { return {before_, std::exchange(damage_, {})}; }
@@ -125,10 +127,19 @@ public:
 private:
     enum class job : std::uint8_t { none, freeze, save, finish, verify };
 
-    failure save(hosted_machine& machine) {
+    template <class Call>
+    failure timed(hosts_clock clock, Call call) {
+        if (!clock.read || !uses_machine()) return call();
+        auto const began = clock.now();
+        auto bad = call();
+        pause_ = clock.now() - began;
+        return bad;
+    }
+    failure save(hosted_machine& machine, hosts_clock clock) {
         auto& to = draft_.emplace();
         if (auto f = shelf_.use([&](store_type& s) { return s.begin(head_, to); })) return f;
-        if (auto bad = driver::save(machine, to, saving_, &notes_, bytes_max_))
+        auto const write = [&] { return driver::save(machine, to, saving_, &notes_, bytes_max_); };
+        if (auto bad = timed(clock, write))
             return shelf_.use([&](store_type& s) { return s.abandon(to), std::move(bad); });
         return freezes_ ? finish(machine) : failure{};
     }
@@ -190,6 +201,7 @@ private:
     work_progress saving_;  ///< it also counts the bytes of the trial load
     std::uint64_t bytes_max_ = ~std::uint64_t{0};
     instant since_{};
+    duration pause_{};
     snapshot_head head_;
     std::optional<draft> draft_;  ///< from `save` until `finish`
     snapshot_id made_;

@@ -25,6 +25,7 @@
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/early_compaction.hpp>
 #include <quorate/driver/snapshots/in_place_load.hpp>
+#include <quorate/driver/snapshots/pause_warning.hpp>
 #include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
 #include <quorate/driver/snapshots/snapshot_receiver.hpp>
@@ -323,7 +324,7 @@ public:
         if constexpr (is_hosted) set_queued(which, false);
         if (which == lane::save && is_loading()) return load_->run(shelf_, machine_.hosted());
         if (which == lane::save && is_syncing()) return run_sync();
-        if (which == lane::save) maker_->run(machine_.hosted());
+        if (which == lane::save) maker_->run(machine_.hosted(), machine_.stopwatch());
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
         else if (which == lane::send) sender_->run();
         else lender_->run();
@@ -532,7 +533,16 @@ private:
         auto const report = newest_report(now - maker_->since());
         early_.on_saved(now, report.took);
         says_.tell(events::snapshot_made{report});
+        warn_of_pause();
         callers_.on_ended(errc::ok, report);
+    }
+    void warn_of_pause() {
+        auto const& traits = machine_.traits();
+        // Neither remedy applies to the checkpoint of a database.
+        if (options_.witness || (traits.freezes && (traits.is_durable || traits.loads_in_place)))
+            return;
+        if (auto const text = pause_warning_.after(maker_->pause(), traits.freezes); !text.empty())
+            says_.tell(events::machine_warning{{text}, options_.id});
     }
     [[gnu::cold]] void fail_save(failure const& bad) {
         if (bad.code != errc::store_full && !cannot_save()) ++failed_saves_;
@@ -870,6 +880,7 @@ private:
     /// verified. Otherwise a backup of all groups could double the used space.
     bool is_replacing_ = false;
     std::uint8_t failed_saves_ = 0;
+    pause_warning pause_warning_;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
     std::atomic<bool> is_fetch_queued_{false};
     std::atomic<bool> is_send_queued_{false};

@@ -203,4 +203,26 @@ BOOST_AUTO_TEST_CASE(it_ends_after_the_answers_that_it_owes) {
     BOOST_TEST(c.server.has_ended());
 }
 
+BOOST_AUTO_TEST_CASE(an_admitted_body_is_read_to_where_it_stays) {
+    caller_of_stream c;
+    c.greet();
+    auto const whole = write_of_size(90'000);
+    c.has_room = false;
+    BOOST_TEST((c.refusal(whole.substr(0, 1000)) == errc::queue_full));
+    BOOST_TEST(c.server.room().empty());
+    c.has_room = true;
+    BOOST_TEST(c.send(whole.substr(1000) + whole.substr(0, 1000)).empty());
+
+    auto const rest = whole.substr(1000) + frame(2, ping_message{});
+    auto const room = c.server.room();
+    BOOST_REQUIRE((rest.size() <= room.size() && room.size() < rest.size() + 17'000));
+    c.server.commit(rest.copy(reinterpret_cast<char*>(room.data()), room.size()));
+    auto const request = c.server.next([](std::size_t) { return true; }).value();
+    auto const command = std::get<write_message>(request.what).command;
+    BOOST_TEST((chars_of(command) == std::string(90'000, 'c')));
+    BOOST_TEST((&command.back() == &room[whole.size() - 1001]));
+    BOOST_TEST((c.send("") == std::vector<std::uint64_t>{2}));
+    BOOST_TEST(c.server.room().empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,0 +1,43 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DRIVER_SNAPSHOTS_PAUSE_WARNING_HPP
+#define QUORATE_DRIVER_SNAPSHOTS_PAUSE_WARNING_HPP
+
+#include <chrono>
+#include <cstdint>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/time.hpp>
+#include <string>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::driver {
+
+/// Decides when to report that a snapshot has paused commands: at 100 ms, and then once for each
+/// doubling of that limit. Pure.
+class pause_warning {
+public:
+    /// Empty if there is nothing new to report.
+    [[gnu::cold]] std::string after(duration pause, bool was_freeze) {
+        auto const ms = pause / std::chrono::milliseconds{1};
+        if (ms < limit_ms()) return {};
+        while (limit_ms() <= ms) ++doublings_;
+        return codecs::concat(
+            {"a snapshot paused writes for ", static_cast<std::uint64_t>(ms),
+             " ms; keep large data in a quorate::cow_map instead of a std::map, or ",
+             was_freeze ? "make freeze() copy less" : "give the state machine a freeze()",
+             " (doc/snapshots.md)"});
+    }
+
+private:
+    std::int64_t limit_ms() const { return std::int64_t{100} << doublings_; }
+
+    std::uint8_t doublings_ = 0;
+};
+
+}  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
+
+#endif
