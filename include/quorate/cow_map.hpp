@@ -31,6 +31,7 @@ namespace quorate::inline v1 {
 ///   since a save may have begun in between. Keep the key instead.
 /// - The default constructor and each non-const access, including `erase` and `clear`, may throw
 ///   std::bad_alloc or what a hook's `encode` throws. A call for one element then has no effect.
+/// - `clear` also invalidates `end()`.
 /// - `Less` has no state. There are no allocators or node handles, and maps have no order.
 template <class Key, class T, class Less = std::less<Key>>
 class cow_map {
@@ -131,8 +132,8 @@ public:
     /// Throws std::out_of_range if the key is missing.
     T& at(Key const& key) { return wrap(existing(key))->second; }
     T const& at(Key const& key) const { return wrap(existing(key))->second; }
-    T& operator[](Key const& key) { return value_of(try_emplace(key)); }
-    T& operator[](Key&& key) { return value_of(try_emplace(std::move(key))); }
+    T& operator[](Key const& key) { return try_emplace(key).first->second; }
+    T& operator[](Key&& key) { return try_emplace(std::move(key)).first->second; }
 
     template <class... Args>
     std::pair<iterator, bool> try_emplace(Key const& key, Args&&... args) {
@@ -145,9 +146,12 @@ public:
     }
     /// Of all hints, only `end()` saves the search.
     template <class... Args>
-    iterator try_emplace(const_iterator hint, Key key, Args&&... args) {
-        bool const is_last = hint == cend() && !empty() && Less{}(crbegin()->first, key);
-        auto const bound = is_last ? end() : lower_bound(key);
+    iterator try_emplace(const_iterator hint, Key const& key, Args&&... args) {
+        return add(bound_near(hint, key), key, std::forward<Args>(args)...).first;
+    }
+    template <class... Args>
+    iterator try_emplace(const_iterator hint, Key&& key, Args&&... args) {
+        auto const bound = bound_near(hint, key);
         return add(bound, std::move(key), std::forward<Args>(args)...).first;
     }
     template <class... Args>
@@ -172,10 +176,12 @@ public:
         for (; first != last; ++first) emplace_hint(cend(), *first);
     }
     void insert(std::initializer_list<value_type> values) { insert(values.begin(), values.end()); }
-    std::pair<iterator, bool> insert_or_assign(Key const& key, T value) {
+    template <class Value = T>
+    std::pair<iterator, bool> insert_or_assign(Key const& key, Value&& value) {
         auto const bound = lower_bound(key);
-        if (!has_key(bound, key)) return add(bound, key, std::move(value));
-        bound->second = std::move(value);
+        if (!has_key(bound, key)) return add(bound, key, std::forward<Value>(value));
+        // As in std::map, a conversion happens in a system header, and causes no warning.
+        std::tie(bound->second) = std::forward_as_tuple(std::forward<Value>(value));
         return {bound, false};
     }
 
@@ -192,7 +198,9 @@ public:
         erase(found);
         return 1;
     }
-    void clear() { erase(cbegin(), cend()); }
+    void clear() {
+        if (!tree_ || !empty()) tree_.reset(new tree_type);
+    }
     void swap(cow_map& other) noexcept { tree_.swap(other.tree_); }
 
     /// Like `std::erase_if`; call it without `std::`.
@@ -229,6 +237,10 @@ private:
             boost::throw_exception(std::out_of_range{"quorate::cow_map::at: the key is missing"});
         return found;
     }
+    iterator bound_near(const_iterator hint, Key const& key) {
+        bool const is_last = hint == cend() && !empty() && Less{}(crbegin()->first, key);
+        return is_last ? end() : lower_bound(key);
+    }
     /// In these two, `bound` is the key's `lower_bound`.
     bool has_key(const_iterator bound, Key const& key) const {
         return bound != end() && !Less{}(key, bound->first);
@@ -240,10 +252,6 @@ private:
                                    std::forward_as_tuple(std::forward<K>(key)),
                                    std::forward_as_tuple(std::forward<Args>(args)...))),
                 true};
-    }
-    /// A new element is in no snapshot, and so needs no copy.
-    static T& value_of(std::pair<iterator, bool> const& added) {
-        return added.second ? added.first.base()->value.second : added.first->second;
     }
 
     typename tree_type::owner tree_;  ///< null after a move, until the next non-const call

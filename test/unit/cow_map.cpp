@@ -86,6 +86,7 @@ std::string use(Map& m, std::uint64_t dice) {
             if (a == 2) Map(m).swap(m);
             if (a == 3) m = std::exchange(m, {});
             break;
+        case 15: return added(m.insert_or_assign(a, "literal"));
         default: m[a] = text;
     }
     return {};
@@ -225,7 +226,26 @@ BOOST_AUTO_TEST_CASE(an_exception_changes_neither_the_map_nor_its_frozen_version
     BOOST_CHECK_THROW(map.at(2), std::out_of_range);
     probe::throws = false;
     BOOST_TEST((encoding(map) == expected && saved_bytes(frozen(map)) == expected));
+    BOOST_TEST((saved_bytes(state) == expected));
+}
+
+BOOST_AUTO_TEST_CASE(the_key_may_be_a_part_of_a_value_that_is_moved) {
+    cow_map<std::string, std::pair<std::string, int>> map;
+    std::pair<std::string, int> user{"ada", 1};
+    auto const& name = user.first;
+    BOOST_TEST(map.insert_or_assign(name, std::move(user)).first->first == "ada");
+}
+
+BOOST_AUTO_TEST_CASE(new_elements_and_a_cleared_map_are_not_copied) {
+    cow_map<int, probe> map;
+    map.try_emplace(9);
+    auto const expected = encoding(map);
+    auto const state = frozen(map);
+    probe::encoded = 0;
+    for (int const key : {1, 2, 1}) ++*map[key].value;
+    map.erase(2);
     map.clear();
+    BOOST_TEST(probe::encoded == 0);
     BOOST_TEST((saved_bytes(state) == expected));
 }
 

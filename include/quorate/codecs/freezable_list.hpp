@@ -34,13 +34,13 @@ public:
           stripes_(std::clamp<std::size_t>(size / 4, 1, stripes_max) | 1U) {}
 
     /// A later node may get the address of a destroyed one. Only the first copy is kept, and no
-    /// link of the frozen list leads to a later node.
-    void preserve(list_node const& node) {
+    /// link of the frozen list leads to a later node, so its copy stays empty.
+    void preserve(list_node const& node, bool is_new) {
         auto& s = stripe_of(&node);
         std::lock_guard const lock{s.guard};
         if (s.copies.contains(&node)) return;
         recorder bytes{fields_};
-        encode_(bytes.out(), node);
+        if (!is_new) encode_(bytes.out(), node);
         s.copies.emplace(&node, node_copy{bytes.take(), node.next});
     }
     /// No lock is held while `out` is written to, since that may wait for the disk.
@@ -103,13 +103,17 @@ public:
         is_frozen_.store(!versions_.empty(), std::memory_order_release);
     }
     /// Call it before a node or its link is changed or destroyed. Throws what encoding throws.
-    void before_change(list_node const& node) {
-        if (!is_frozen_.load(std::memory_order_acquire)) return;
-        std::lock_guard const lock{guard_};
-        for (auto* const version : versions_) version->preserve(node);
-    }
+    void before_change(list_node const& node) { preserve(node, false); }
+    /// Keeps `before_change` from encoding a new node, whose value may still be incomplete.
+    void after_creation(list_node const& node) { preserve(node, true); }
 
 private:
+    void preserve(list_node const& node, bool is_new) {
+        if (!is_frozen_.load(std::memory_order_acquire)) return;
+        std::lock_guard const lock{guard_};
+        for (auto* const version : versions_) version->preserve(node, is_new);
+    }
+
     std::atomic<bool> is_frozen_{false};
     std::mutex guard_;
     std::vector<frozen_list*> versions_;

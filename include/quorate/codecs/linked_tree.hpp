@@ -4,6 +4,7 @@
 #define QUORATE_CODECS_LINKED_TREE_HPP
 
 #include <atomic>
+#include <boost/core/no_exceptions_support.hpp>
 #include <cstddef>
 #include <iterator>
 #include <memory>
@@ -113,6 +114,12 @@ public:
     position insert(position at, Args&&... args) {
         auto const* const previous = prepare_link_to(at);
         auto const added = nodes_.emplace_hint(at, std::in_place, std::forward<Args>(args)...);
+        BOOST_TRY { list_.after_creation(*added); }
+        BOOST_CATCH(...) {
+            nodes_.erase(added);
+            BOOST_RETHROW
+        }
+        BOOST_CATCH_END
         added->next = address_of(at);
         if (previous) previous->next = address_of(added);
         return added;

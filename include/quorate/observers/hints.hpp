@@ -20,10 +20,10 @@ struct to_stderr {
 };
 
 /// Writes to stderr that a node has waited for others for five seconds, and for whom; that the
-/// members have different states; that a state machine may lose its settings; and that a replica
-/// stops because of an error. Nothing else. It is the default: a program that names no observer
-/// would stand still without a word if an address is mistyped or a member was not started. `none`
-/// is silent, and `log` says more.
+/// members have different states; that a state machine may lose its settings, or that its snapshot
+/// has paused writes; and that a replica stops because of an error. Nothing else. It is the
+/// default: a program that names no observer would stand still without a word if an address is
+/// mistyped or a member was not started. `none` is silent, and `log` says more.
 struct hints {
     /// An observer that calls `log.write(std::string_view, events::severity)` instead of writing to
     /// stderr. The calls are on the node's strand, and must not throw. `log` must outlive the node.

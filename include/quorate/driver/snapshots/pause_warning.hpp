@@ -5,7 +5,6 @@
 
 #include <chrono>
 #include <cstdint>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/time.hpp>
 #include <string>
 
@@ -19,15 +18,13 @@ namespace quorate::inline v1::driver {
 class pause_warning {
 public:
     /// Empty if there is nothing new to report.
-    [[gnu::cold]] std::string after(duration pause, bool was_freeze) {
+    [[gnu::cold]] std::string after(duration pause) {
         auto const ms = pause / std::chrono::milliseconds{1};
         if (ms < limit_ms()) return {};
         while (limit_ms() <= ms) ++doublings_;
-        return codecs::concat(
-            {"a snapshot paused writes for ", static_cast<std::uint64_t>(ms),
-             " ms; keep large data in a quorate::cow_map instead of a std::map, or ",
-             was_freeze ? "make freeze() copy less" : "give the state machine a freeze()",
-             " (doc/snapshots.md)"});
+        return "a snapshot paused writes for " + std::to_string(ms) +
+               " ms; keep large data in a quorate::cow_map instead of a std::map, or give the "
+               "state machine a fast freeze() (doc/snapshots.md#large-states)";
     }
 
 private:

@@ -541,7 +541,7 @@ private:
         // Neither remedy applies to the checkpoint of a database.
         if (options_.witness || (traits.freezes && (traits.is_durable || traits.loads_in_place)))
             return;
-        if (auto const text = pause_warning_.after(maker_->pause(), traits.freezes); !text.empty())
+        if (auto const text = pause_warning_.after(maker_->pause()); !text.empty())
             says_.tell(events::machine_warning{{text}, options_.id});
     }
     [[gnu::cold]] void fail_save(failure const& bad) {

@@ -128,7 +128,8 @@ private:
         if (taken_ == sending_.size()) {
             taken_ = 0;
             sending_.clear();
-            if (kept_bytes_max < sending_.capacity()) std::string{}.swap(sending_);
+            auto const idle = sending_.capacity() + (output_.empty() ? output_.capacity() : 0);
+            if (kept_bytes_max < idle) std::string{}.swap(sending_);
         }
         return size;
     }

@@ -11,7 +11,7 @@ BOOST_AUTO_TEST_CASE(it_reports_100_ms_and_then_each_doubling) {
     quorate::driver::pause_warning warning;
     std::vector<int> reported;
     for (int const ms : {0, 99, 100, 100, 199, 900, 200, 1599, 1600})
-        if (!warning.after(std::chrono::milliseconds{ms}, false).empty()) reported.push_back(ms);
+        if (!warning.after(std::chrono::milliseconds{ms}).empty()) reported.push_back(ms);
     BOOST_TEST((reported == std::vector{100, 900, 1600}));
 }
 
