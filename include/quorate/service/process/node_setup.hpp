@@ -66,6 +66,7 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
     node_options<Policies> n;
     service::set_common_options(o, place, n, n);
     n.snapshot_log_bytes = std::uint64_t{o.snapshot_log} << 20U;
+    n.snapshot_bytes_per_second = o.snapshot_rate;
     n.store.directory = o.directory;
     // Compaction frees only whole segments, and 1 MiB holds about 30,000 entries of a witness.
     if constexpr (requires { n.store.segment_bytes; })

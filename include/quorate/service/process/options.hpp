@@ -115,6 +115,7 @@ struct process_options {
     bool replace_data = false;
     std::string cluster_name{};
     bool inline_writes = false;
+    std::uint64_t snapshot_rate = 64U << 20U;  ///< in bytes per second
 
     /// `--autopilot --found LIST`: the command line is the same for all servers and all starts.
     bool starts_automatically() const { return autopilot && may_have_data; }

@@ -9,6 +9,7 @@
 #include <quorate/service/process/common_flags.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/process/port_flags.hpp>
 #include <string>
 
 // Hides macros of other libraries from this header.
@@ -83,6 +84,10 @@ namespace quorate::inline v1::service {
         "without a unit counts MiB; default ";
     t.add("--snapshot-log", "SIZE", codecs::concat({help, o.snapshot_log}),
           size_into(o.snapshot_log, 0, process_number_max, 1U << 20U));
+    add_size_flag(
+        t, "--snapshot-rate",
+        "the bytes per second at which this node sends snapshots, to all members together",
+        o.snapshot_rate, 1024);
 }
 
 /// The `admin_options` or `server_options` of that port, as far as both get them from the same
