@@ -47,6 +47,9 @@ struct peer_identity {
     announced_addresses announced{};      ///< empty before protocol version 4
     bool knows_witnesses = true;          ///< false before protocol version 5
     since<2, std::string> affiliation{};  ///< see `local_identity`
+    /// It sends a chunk of a snapshot again if its transport refuses it, so many may be asked for
+    /// at once. False before protocol version 6.
+    since<2, bool> retries_chunks{};
 };
 
 }  // namespace quorate::inline v1

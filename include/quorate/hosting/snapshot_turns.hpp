@@ -9,6 +9,7 @@
 #include <deque>
 #include <map>
 #include <optional>
+#include <quorate/driver/snapshots/chunk_window.hpp>
 #include <quorate/message.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
@@ -24,8 +25,8 @@
 namespace quorate::inline v1::hosting {
 
 /// Bounds the snapshots that a host sends at a time, for all its groups together. The chunk
-/// requests of other transfers wait here. Otherwise their replies would overflow the one queue for
-/// snapshots, and each lost chunk would stall its transfer.
+/// requests of other transfers wait here. Otherwise their replies would fill the one queue for
+/// snapshots, and all transfers would stall.
 ///
 /// A turn lasts until the receiver reports the last chunk, because a reply may spend seconds in the
 /// link's queue (rule: waiting-is-not-a-timeout).
@@ -150,8 +151,8 @@ private:
         std::optional<duration> before{};  ///< the same of another group
     };
 
-    /// A receiver asks for the head, or for four chunks. It repeats that when it gets no reply.
-    static constexpr std::size_t requests_max = 5;
+    /// A receiver asks for the head, or for a window of chunks, and repeats that without a reply.
+    static constexpr std::size_t requests_max = driver::chunk_window::ahead_max + 1;
 
     void finish(transfer const& t) {
         running_.erase(t);

@@ -43,7 +43,8 @@ inline peer_identity to_peer(local_identity const& who, std::string answered_at 
          printable(who.announced.version), printable(who.announced.zone), who.announced.autopilot,
          who.announced.leader, printable(who.announced.leader_address)},
         who.knows_witnesses,
-        who.affiliation};
+        who.affiliation,
+        who.knows_state_types};
 }
 
 /// Which node somebody says to be, or whom a dialler wants to reach.

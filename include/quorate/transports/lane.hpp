@@ -20,7 +20,8 @@ inline lane lane_of(message const& m) {
 
 /// The bound on the bytes of snapshots on their way to one peer, unless `queue_bytes_max` is less.
 /// Who asks for at most four chunks of 1 MiB ahead is never refused: the four that are being
-/// written count until the last one has left, and three more may be asked for meanwhile.
+/// written count until the last one has left, and three more may be asked for meanwhile. A larger
+/// window waits in the sender, which tries a refused chunk again.
 inline constexpr std::size_t snapshot_queue_bytes_max = std::size_t{8} << 20U;
 
 }  // namespace quorate::inline v1::transports

@@ -108,10 +108,10 @@ BOOST_AUTO_TEST_CASE(a_lost_receiver_gives_up_its_turns_and_its_places_in_the_qu
 BOOST_AUTO_TEST_CASE(only_the_newest_requests_of_a_transfer_are_kept) {
     snapshot_turns t{1, 1s};
     admit(t, 1);
-    for (std::uint32_t chunk = 0; chunk < 100; ++chunk) admit(t, 2, {}, chunk);
+    for (std::uint32_t chunk = 0; chunk < 200; ++chunk) admit(t, 2, {}, chunk);
     auto const due = t.release(2s);
-    BOOST_REQUIRE(due.size() == 5U);
-    BOOST_TEST(std::get<messages::chunk_request>(due[0].message.body).number == 95U);
+    BOOST_REQUIRE(due.size() == 129U);
+    BOOST_TEST(std::get<messages::chunk_request>(due[0].message.body).number == 71U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

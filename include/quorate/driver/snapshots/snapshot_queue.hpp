@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cassert>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/driver/snapshots/chunk_window.hpp>
@@ -33,6 +34,8 @@ public:
         snapshot_id what;
         instant until;           ///< then it is given up, unless something happens before
         std::uint64_t sent = 0;  ///< bytes, with those of earlier tries
+        instant retry_at = instant::max();  ///< set while it waits for room in the transport
+        duration pause{};                   ///< the length of that wait; 0 after an answer
     };
 
     /// `turns_max`: see node_options::snapshot_receivers_max.
@@ -65,12 +68,11 @@ public:
             *at = {m.from, asked.snapshot, until};
         }
         at->until = until;
-        auto const same = std::ranges::find_if(questions_, [&](message const& other) {
-            return other.from == m.from && std::get<messages::chunk_request>(other.body) == asked;
-        });
+        auto const same = find_question(m);
         // It may have been started anew, and then hears only the answer to the new question.
         if (same != questions_.end()) *same = m;
-        else if (questions_.size() < questions_max) questions_.push_back(m);
+        else if (std::ranges::count(questions_, m.from, &message::from) < questions_max)
+            questions_.push_back(m);
         return has_turn(m.from);
     }
     /// Is there a question of a member whose turn it is?
@@ -83,6 +85,20 @@ public:
         questions_.erase(at);
         return m;
     }
+    /// The transport has refused the answer to this question. The member's questions wait for a
+    /// pause, which doubles with each refusal in a row. Other members do not wait.
+    void postpone(message const& question, instant now) {
+        using namespace std::chrono_literals;
+        auto const at = std::ranges::find(places_, question.from, &place::who);
+        auto const& asked = std::get<messages::chunk_request>(question.body);
+        if (at == places_.end() || at->what != asked.snapshot) return;
+        at->pause = std::clamp<duration>(2 * at->pause, 2ms, 64ms);
+        at->retry_at = now + at->pause;
+        auto const repeated = find_question(question);
+        auto const newest = repeated == questions_.end() ? question : *repeated;
+        if (repeated != questions_.end()) questions_.erase(repeated);
+        questions_.insert(questions_.begin(), newest);
+    }
     /// This answer went to a member, with so many bytes. Behind the last chunk its place is free.
     void answered(member_id who, messages::chunk_reply const& answer, std::uint64_t bytes,
                   instant until) {
@@ -90,6 +106,7 @@ public:
         auto const& what = answer.snapshot;
         if (at == places_.end() || at->what != what) return;
         at->until = until;
+        at->pause = {};
         if (!is_witness(who.store)) {
             if (answer.error != errc::ok || what.digest.chunks <= answer.number) return;
             auto const chunks = answer.number + 1;
@@ -100,26 +117,37 @@ public:
         places_.erase(at);
     }
 
-    /// Who has been silent for too long gives its place to the next one.
+    /// Who has been silent for too long gives its place to the next one. Also ends the pauses.
     void expire(instant now) {
-        for (auto const& p : places_)
+        for (auto& p : places_) {
             if (p.until <= now) drop_questions(p.who);
+            if (p.retry_at <= now) p.retry_at = instant::max();
+        }
         std::erase_if(places_, [&](place const& p) { return p.until <= now; });
     }
-    /// When the next place may be given up; instant::max() if never.
+    /// When the next place may be given up, or a pause ends; instant::max() if never.
     instant deadline() const {
         auto first = instant::max();
-        for (auto const& p : places_) first = std::min(first, p.until);
+        for (auto const& p : places_) first = std::min({first, p.until, p.retry_at});
         return first;
     }
 
 private:
     static constexpr std::size_t places_max = 64;
-    /// A member asks a few chunks ahead, and for the head.
-    static constexpr std::size_t questions_max = places_max * (chunk_window::ahead + 1);
+    /// A member asks for a window of chunks, and for the head.
+    static constexpr std::ptrdiff_t questions_max = chunk_window::ahead_max + 1;
 
     std::vector<message>::const_iterator next() const {
-        return std::ranges::find_if(questions_, [&](message const& m) { return has_turn(m.from); });
+        return std::ranges::find_if(questions_, [&](message const& m) {
+            return has_turn(m.from) &&
+                   std::ranges::find(places_, m.from, &place::who)->retry_at == instant::max();
+        });
+    }
+    std::vector<message>::iterator find_question(message const& m) {
+        auto const& asked = std::get<messages::chunk_request>(m.body);
+        return std::ranges::find_if(questions_, [&](message const& other) {
+            return other.from == m.from && std::get<messages::chunk_request>(other.body) == asked;
+        });
     }
     void drop_questions(member_id who) {
         std::erase_if(questions_, [&](message const& m) { return m.from == who; });

@@ -113,7 +113,7 @@ public:
 
     /// Asks for what is missing.
     template <class Raft, class Network>
-    void ask(Raft const& raft, Network& network) {
+    void ask(Raft const& raft, Network& network, instant now) {
         if (!is_wanted()) return;
         auto const& [from, what] = now_->of;
         auto const request = [&](std::uint32_t number) {
@@ -122,18 +122,19 @@ public:
                 parcel{{raft.self(), from, raft.current_term(), raft.start(), body}, {}, {}});
         };
         if (!now_->head && !std::exchange(now_->is_head_asked, true)) request(what.digest.chunks);
-        while (auto const number = now_->window.next()) request(*number);
+        while (auto const number = now_->window.next(now)) request(*number);
     }
 
     /// An answer. Drops what was not asked for (rule: answer-names-its-request; Z47).
-    void take(parcel&& p, start_number own_start) {
+    /// `latency_max`: see `chunk_window::take`.
+    void take(parcel&& p, start_number own_start, instant now, duration latency_max) {
         auto const& m = std::get<messages::chunk_reply>(p.message.body);
         if (!is_wanted() || p.message.from != now_->of.from || p.message.start != own_start ||
             m.snapshot != now_->of.what)
             return;
         if (m.error != errc::ok) return wanted_.reset();  // gone there; another one will be offered
         if (m.number == m.snapshot.digest.chunks) return take_head(p.body.view());
-        if (now_->window.take(m.number))
+        if (now_->window.take(m.number, now, latency_max))
             now_->arrived.push_back({m.number, m.checksum, std::move(p.body)});
     }
 
@@ -238,7 +239,7 @@ private:
         std::optional<std::uint32_t> damaged{};  ///< the last chunk that arrived damaged
         std::optional<instant> queued_at{};      ///< when the current interval in the queue began
         std::uint64_t intervals_queued = 0;
-        std::uint32_t unwritten_max = chunk_window::ahead;  ///< chunks; the job `open` sets it
+        std::uint32_t unwritten_max = chunk_window::ahead_min;  ///< chunks; the job `open` sets it
         bool is_head_asked = false;
         bool is_open = false;
         bool is_whole = false;  ///< it was in the store before
@@ -247,7 +248,7 @@ private:
         void begin_pulling() {
             is_open = true;
             auto const count = stored.digest.chunks;
-            window = {is_whole ? count : draft.chunks(), count, unwritten_max};
+            window = {is_whole ? count : draft.chunks(), count, unwritten_max, head->chunk_bytes};
             count_bytes();
         }
         /// What can be written now, in its order.
@@ -296,7 +297,7 @@ private:
             if (auto f = machine.traits().check_state_version(t.head->version)) return f;
         // Without a load that copies, the transfer is all that takes time. Buffering more chunks
         // keeps the network busy during each sync.
-        if (machine.traits().linking) t.unwritten_max = 4 * chunk_window::ahead;
+        if (machine.traits().linking) t.unwritten_max = 4 * chunk_window::ahead_min;
         auto const whole = shelf_.use([](store_type& s) { return s.list(); });
         t.is_whole = std::ranges::find(whole, t.stored) != whole.end();
         return t.is_whole ? failure{} : shelf_.receive(*t.head, t.stored, t.draft);

@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_SNAPSHOTS_SNAPSHOT_SENDER_HPP
 
 #include <algorithm>
+#include <chrono>
 #include <cstdint>
 #include <iterator>
 #include <optional>
@@ -101,10 +102,16 @@ public:
         // After a passing shortage the member asks again (rule: shortage-is-no-damage).
         if (!job_.question || job_.answer.error == errc::store_shortage) return std::nullopt;
         auto const& q = *job_.question;
+        parcel answer{{raft.self(), q.from, q.term, q.start, job_.answer}, {}, body_};
+        // The member would ask again only after seconds (rule: snapshot-window-follows-the-link).
+        if (!network.send(std::move(answer)) && job_.answer.error == errc::ok &&
+            network.reaches(q.from)) {
+            queue_.postpone(q, now);
+            return std::nullopt;
+        }
         if (bytes_per_second_ != 0)
-            free_at_ = std::max(now, free_at_) +
+            free_at_ = std::max(now - credit_max, free_at_) +
                        std::chrono::nanoseconds{body_.size() * 1'000'000'000 / bytes_per_second_};
-        network.send(parcel{{raft.self(), q.from, q.term, q.start, job_.answer}, {}, body_});
         queue_.answered(q.from, job_.answer, body_.size(), next_question(now));
         bool const is_last = job_.answer.number + 1 == job_.answer.snapshot.digest.chunks;
         if (!is_last || job_.answer.error != errc::ok) return std::nullopt;
@@ -117,6 +124,10 @@ public:
     }
 
 private:
+    /// Reads and late timers count as part of the pause between two chunks, up to this time.
+    /// Otherwise a transfer would stay far below its rate limit.
+    static constexpr duration credit_max = std::chrono::milliseconds{20};
+
     /// Until when a member may be silent. It has nothing to ask before the next answer.
     instant next_question(instant now) const { return std::max(now, free_at_) + patience_; }
 

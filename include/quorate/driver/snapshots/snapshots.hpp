@@ -256,7 +256,7 @@ public:
         for (auto& p : std::exchange(chunks_, {})) {
             if (std::holds_alternative<messages::chunk_request>(p.message.body))
                 take_question(p.message);
-            else receiver_.take(std::move(p), raft.start());
+            else take_chunk(std::move(p));
         }
         for (auto const& s : pump_.take_saved()) {
             if (saved_.at) compare(raft.self().id, saved_);
@@ -264,7 +264,7 @@ public:
         }
         bool const is_replaced = install();
         update_reservations();
-        receiver_.ask(raft, network_);
+        receiver_.ask(raft, network_, pump_.now());
         if constexpr (rules_of<Policies>::rests) note_queues();
         if (auto const& r = receiver_.wanted())
             pump_.step([&](auto& core, auto&) {
@@ -610,6 +610,12 @@ private:
         if (from && from->left_alone) return;
         auto const until = sender_.get_or_make(shelf_, options_).take(m, pump_.now());
         schedule_.sends(std::get<messages::chunk_request>(m.body).snapshot, until);
+    }
+    /// An older sender drops the chunks that its queue refuses, so its window must not grow.
+    void take_chunk(parcel&& p) {
+        bool const may_grow = network_.retries_chunks(p.message.from);
+        receiver_.take(std::move(p), pump_.raft()->start(), pump_.now(),
+                       may_grow ? options_.core.election_timeout / 2 : duration{});
     }
     [[gnu::cold]] void leave_slowest() {
         auto const slow =

@@ -1,13 +1,17 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <algorithm>
 #include <boost/test/unit_test.hpp>
+#include <chrono>
 #include <cstdint>
+#include <deque>
 #include <quorate/driver/snapshots/chunk_window.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_chunk_window)
 
 using quorate::driver::chunk_window;
+using namespace std::chrono_literals;
 
 namespace {
 
@@ -17,6 +21,59 @@ std::vector<std::uint32_t> all_next(chunk_window& w) {
     return asked;
 }
 using numbers = std::vector<std::uint32_t>;
+
+/// Transfers that share one connection with a fixed rate.
+struct shared_path {
+    quorate::duration round_trip = 100ms;
+    std::uint32_t bytes_per_second = 40'000'000;
+    std::uint32_t chunk_bytes = 256U << 10U;
+    std::uint32_t transfers = 1;
+    quorate::duration latency_max = 500ms;
+};
+struct path_use {
+    double share = 0;  ///< of the connection's rate, from the first request on
+    std::uint64_t peak_bytes = 0;
+};
+path_use transfer_over(shared_path const& path) {
+    struct reply {
+        quorate::instant at;
+        chunk_window* to;
+        std::uint32_t number;
+    };
+    auto const count = (256U << 20U) / path.chunk_bytes;
+    auto const each = quorate::duration{1s} * path.chunk_bytes / path.bytes_per_second;
+    std::vector windows(path.transfers, chunk_window{0, count, 4, path.chunk_bytes});
+    std::deque<reply> wire;
+    quorate::instant now{};
+    quorate::instant last{};
+    path_use use;
+    for (;; wire.pop_front()) {
+        for (auto& w : windows)
+            while (auto const n = w.next(now)) {
+                last = std::max(last, now + path.round_trip) + each;
+                wire.push_back({last, &w, *n});
+            }
+        if (wire.empty()) break;
+        use.peak_bytes = std::max<std::uint64_t>(use.peak_bytes, wire.size() * path.chunk_bytes);
+        auto const& r = wire.front();
+        now = r.at;
+        BOOST_REQUIRE(r.to->take(r.number, now, path.latency_max));
+        r.to->written(r.number + 1);
+    }
+    BOOST_TEST(std::ranges::all_of(windows, &chunk_window::is_whole));
+    use.share = 1.0 * each * count * path.transfers / now.time_since_epoch();
+    return use;
+}
+
+/// Answers all requests after 100 ms, ten times. Returns the next requests.
+numbers after_growing(chunk_window& w) {
+    for (int round = 0; round < 10; ++round)
+        for (auto const n : all_next(w)) {
+            w.take(n, quorate::instant{100ms}, 500ms);
+            w.written(n + 1);
+        }
+    return all_next(w);
+}
 
 }  // namespace
 
@@ -91,6 +148,52 @@ BOOST_AUTO_TEST_CASE(a_larger_buffer_puts_no_more_chunks_on_the_network) {
     }
     w.written(1);
     BOOST_TEST((w.next() == 10U));
+    BOOST_TEST(!w.next());
+}
+
+// (rule: snapshot-window-follows-the-link)
+BOOST_AUTO_TEST_CASE(a_long_link_is_filled_with_chunks_of_any_size) {
+    for (std::uint32_t const kib : {64U, 256U, 1024U}) {
+        BOOST_TEST(transfer_over({.chunk_bytes = kib << 10U}).share > 0.9);
+        auto const wide = transfer_over({.bytes_per_second = 1U << 30U, .chunk_bytes = kib << 10U});
+        BOOST_TEST(wide.peak_bytes == 8U << 20U);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(the_window_stays_small_where_chunks_would_only_queue) {
+    for (auto const& path :
+         {shared_path{.round_trip = 1ms}, shared_path{.bytes_per_second = 1'000'000},
+          shared_path{.bytes_per_second = 100'000, .transfers = 8}}) {
+        auto const use = transfer_over(path);
+        BOOST_TEST(use.share > 0.99);
+        BOOST_TEST(use.peak_bytes <= path.transfers * 6 * path.chunk_bytes);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(eight_transfers_queue_for_less_than_a_second) {
+    auto const use = transfer_over({.transfers = 8});
+    BOOST_TEST(use.share > 0.99);
+    BOOST_TEST(use.peak_bytes < shared_path{}.bytes_per_second);
+}
+
+BOOST_AUTO_TEST_CASE(an_older_sender_is_asked_for_four_chunks) {
+    BOOST_TEST(transfer_over({.latency_max = {}}).peak_bytes == 1U << 20U);
+}
+
+BOOST_AUTO_TEST_CASE(each_stall_halves_the_largest_window) {
+    chunk_window w{0, 10'000, 4, 256U << 10U};
+    w.again();  // it has only waited for its turn
+    for (std::size_t const size : {32U, 16U, 8U, 4U, 4U}) {
+        BOOST_TEST(after_growing(w).size() == size);
+        w.again();
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_large_window_is_written_in_small_jobs) {
+    chunk_window w{0, 10'000, 4, 256U << 10U};
+    auto const asked = after_growing(w);
+    for (auto const n : asked) w.take(n, quorate::instant{100ms}, 500ms);
+    BOOST_TEST(std::ranges::count_if(asked, [&](auto n) { return w.is_ready(n); }) == 4);
     BOOST_TEST(!w.next());
 }
 

@@ -58,7 +58,7 @@ struct receiver_scene {
     std::vector<std::uint32_t> work() {
         BOOST_TEST(do_jobs().text == "");
         around.asked.clear();
-        receiver.ask(around, around);
+        receiver.ask(around, around, {});
         return around.asked;
     }
     parcel answer(std::uint32_t number) const {
@@ -71,7 +71,7 @@ struct receiver_scene {
                 {},
                 shared_bytes::copy_of(body.view())};
     }
-    void take(parcel p) { receiver.take(std::move(p), around.start()); }
+    void take(parcel p) { receiver.take(std::move(p), around.start(), {}, {}); }
 
     snapshot_sample sample;
     driver::snapshot_shelf<Policies> shelf;
