@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_HOST_LINK_HPP
 #define QUORATE_DRIVER_HOST_LINK_HPP
 
+#include <cstddef>
 #include <cstdint>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
@@ -27,10 +28,12 @@ struct host_link {
     static constexpr bool knows_space = requires(Endpoint& e) { e.disk_level_of(node_id{}); };
     static constexpr bool times_disks = requires(Endpoint& e) { e.has_slow_disk(node_id{}); };
     static constexpr bool queues_sends = requires(Endpoint& e) { e.is_snapshot_queued(node_id{}); };
+    static constexpr bool ages_writes = requires(Endpoint& e) { e.on_writes_begun(1U); };
+    static constexpr bool budgets_links = requires(Endpoint& e) { e.take_room(node_id{}); };
     /// A host asserts this, so that renaming a function cannot disable it.
     static constexpr bool is_complete = watches_peers && counts_exposure && gives_turns &&
                                         paces_retries && counts_pulses && knows_space &&
-                                        times_disks && queues_sends;
+                                        times_disks && queues_sends && ages_writes && budgets_links;
 
     Endpoint* endpoint;  ///< null unless the node listens
 
@@ -47,6 +50,23 @@ struct host_link {
     void set_exposed([[maybe_unused]] bool is_exposed) const {
         if constexpr (counts_exposure)
             if (endpoint) endpoint->set_exposed(is_exposed);
+    }
+    void on_writes_begun([[maybe_unused]] std::size_t count) const {
+        if constexpr (ages_writes)
+            if (endpoint) endpoint->on_writes_begun(count);
+    }
+
+    // These four need `budgets_links`; hosting/link_budget.hpp describes them.
+    std::uint64_t take_room(node_id to) const { return endpoint ? endpoint->take_room(to) : 0; }
+    void on_entries_sent(node_id to, std::uint64_t bytes) const {
+        if (endpoint) endpoint->on_entries_sent(to, bytes);
+    }
+    template <class F>
+    void settle_entries(F in_flight) const {
+        if (endpoint) endpoint->settle_entries(in_flight);
+    }
+    void pass_turn() const {
+        if (endpoint) endpoint->pass_turn();
     }
 
     bool may_wake() const { return !endpoint || endpoint->may_wake(); }

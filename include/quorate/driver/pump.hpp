@@ -262,8 +262,11 @@ public:
     /// Sends the entries that were loaded for a follower.
     void on_loaded(core::load_request const& l, entry_runs runs) {
         if (is_witness(l.to.store) && !runs.empty()) runs = {without_commands(runs)};
-        auto m = raft_->loaded(l, count_entries(runs), count_bytes(runs));
-        if (m && !would_bind_spare(*m)) network_.send(parcel{std::move(*m), std::move(runs), {}});
+        auto const bytes = count_bytes(runs);
+        auto m = raft_->loaded(l, count_entries(runs), bytes);
+        if (!m || would_bind_spare(*m)) return;
+        if (!network_.send(parcel{std::move(*m), std::move(runs), {}})) return;
+        if constexpr (shares_links) network_.host().on_entries_sent(l.to.id, bytes);
     }
     /// The state machine has applied the log up to here.
     void on_applied(log_index upto) { raft_->applied(upto); }
@@ -292,6 +295,7 @@ public:
         if constexpr (rests)
             raft_->note_slow_disks([this](node_id id) { return network_.host().has_slow_disk(id); },
                                    now());
+        settle_entries();
         for (bool has_more = true; has_more && !failure_;) {
             auto&& effects = no_effects();
             raft_->replicate(effects, !batch_.is_last_call);
@@ -299,6 +303,10 @@ public:
             obey(effects);
             has_more = !effects.loads.empty();
         }
+    }
+    void end_batch() {
+        settle_entries();
+        if constexpr (shares_links) network_.host().pass_turn();
     }
     /// Whether another batch should follow, to send a commit index that waits.
     bool commit_waits() const { return batch_.commit_waits; }
@@ -311,6 +319,38 @@ public:
     }
 
 private:
+    /// (rule: links-budget-their-bytes) A node with a log of its own is left out, because a hung
+    /// disk of its follower would use up the budget of all groups.
+    static constexpr bool shares_links = rests && log_stores::log_sharer<store_type> &&
+                                         decltype(std::declval<Network&>().host())::budgets_links;
+
+    /// Null unless this node leads that member.
+    core::peer const* peer_of(node_id id) const {
+        auto const* const l = works() ? std::get_if<core::leader>(&raft_->state().office) : nullptr;
+        for (std::size_t at = 0; l && at < l->peers.size(); ++at)
+            if (raft_->state().voters.members()[at].id == id) return &l->peers[at];
+        return nullptr;
+    }
+    void settle_entries() {
+        if constexpr (shares_links)
+            network_.host().settle_entries([this](node_id id) {
+                auto const* const p = peer_of(id);
+                return p ? p->inflight.bytes() : 0;
+            });
+    }
+    /// How many bytes of that load the link has room for.
+    std::uint64_t take_room(core::load_request const& l) {
+        if constexpr (shares_links) {
+            // A group may begin to rest while it waits for the link to a slow disk. Entries would
+            // then wake only the follower, which would miss its heartbeats.
+            if (raft_->state().rest.phase != core::rest_phase::awake)
+                if (auto const* const p = peer_of(l.to.id); p && p->has_slow_disk) return 0;
+            return std::min(l.bytes_max, network_.host().take_room(l.to.id));
+        } else {
+            return l.bytes_max;
+        }
+    }
+
     /// Whether a leader's message would bind a spare to the cluster before its admission is
     /// committed (rule: spares-join-after-the-commit). A follower's messages must leave, because
     /// the follower may lag, and the spare may be its leader by now. The kind of message decides,
@@ -423,8 +463,13 @@ private:
 
     /// False if the log has more to send behind what was sent.
     bool load(core::load_request const& l) {
+        auto const room = take_room(l);
+        if (room == 0) {
+            on_loaded(l, {});  // the core asks again in the next batch
+            return true;
+        }
         entry_runs runs;
-        auto const count = disk_.store().load(l.first, l.entries_max, l.bytes_max, runs);
+        auto const count = disk_.store().load(l.first, l.entries_max, room, runs);
         if (count == 0) return disk_.want({l, l.first, l.entries_max, l.bytes_max}), true;
         on_loaded(l, std::move(runs));
         return raft_->last_index() < l.first + count;

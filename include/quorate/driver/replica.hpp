@@ -172,6 +172,7 @@ public:
                 network_.host().set_pending_writes(has_leader ? budget().count() : 0);
                 network_.host().set_exposed(says_.is_exposed());
             }
+        pump_.end_batch();
         status_waiters_.look(says_.board().now());
     }
 

@@ -52,7 +52,6 @@ failure check_options(host_options<Policies> const& o) {
     if (o.groups_max == 0) return bad("groups_max: must be positive");
     if (o.live_bytes_max == 0) return bad("live_bytes_max: must be positive");
     if (o.awake_groups_max == 0) return bad("awake_groups_max: must be positive");
-    if (o.pending_writes_max == 0) return bad("pending_writes_max: must be positive");
     if (o.wakes_per_second < 100) return bad("wakes_per_second: must be at least 100");
     if (o.snapshot_transfers_max == 0) return bad("snapshot_transfers_max: must be positive");
     if (o.snapshot_jobs_max == 0) return bad("snapshot_jobs_max: must be positive");

@@ -182,7 +182,8 @@ private:
                 options_.wakes_per_second,
                 options_.awake_groups_max,
                 options_.snapshot_transfers_max,
-                options_.pending_writes_max};
+                options_.pending_writes_max,
+                core.inflight_bytes_max};
     }
     local_identity identity() const {
         return {.self = {options_.id, log_->store()},

@@ -21,7 +21,10 @@
 #include <quorate/hosting/group_sessions.hpp>
 #include <quorate/hosting/introduction.hpp>
 #include <quorate/hosting/kept_hellos.hpp>
+#include <quorate/hosting/link_budget.hpp>
+#include <quorate/hosting/link_distances.hpp>
 #include <quorate/hosting/link_table.hpp>
+#include <quorate/hosting/options.hpp>
 #include <quorate/hosting/snapshot_turns.hpp>
 #include <quorate/hosting/sweep_queue.hpp>
 #include <quorate/hosting/wake_budget.hpp>
@@ -96,7 +99,8 @@ public:
         std::uint32_t wakes_per_second = 4000;
         std::uint32_t awake_groups_max = 4096;
         std::uint32_t snapshot_transfers_max = 8;
-        std::uint32_t pending_writes_max = 1024;
+        std::uint32_t pending_writes_max = 0;
+        std::uint64_t inflight_bytes_max = group_options::inflight_bytes_automatic;
     };
 
     /// The place of one group's node.
@@ -108,6 +112,7 @@ public:
         std::uint64_t serial;       ///< tells it from earlier ports of its group
         std::uint64_t version = 0;  ///< of the link table, as of the last `refresh`
         std::uint32_t pending_writes = 0;
+        link_budget::account account = 0;
         bool is_awake = false;
         bool knows_expired = false;
         bool knows_slow_disk = false;  ///< and must be told when a disk recovers
@@ -267,6 +272,8 @@ public:
         set_awake(p, false);
         set_pending_writes(p, 0);
         set_exposed(p, false);
+        settle_entries(p, [](node_id) { return std::uint64_t{0}; });
+        pass_turn(p.sessions.group());
         ports_.erase(p.sessions.group().value);
     }
     void introduce(port& p, local_identity const& self) {
@@ -302,11 +309,30 @@ public:
         if (from.version != table_.version()) refresh(from);
         auto const to = p.message.to.id;
         p.group = from.sessions.group().value;
-        if (auto const* chunk = std::get_if<messages::chunk_reply>(&p.message.body))
-            turns_.on_reply(p.group, to, *chunk, table_.now(), is_witness(p.message.to.store));
-        if (!endpoint_ || !from.sessions.reaches(to)) return false;
-        schedule_round();
-        return endpoint_->send(std::move(p));
+        bool const is_reached = endpoint_ && from.sessions.reaches(to);
+        if (is_reached) schedule_round();
+        auto const* const chunk = std::get_if<messages::chunk_reply>(&p.message.body);
+        if (!chunk) return is_reached && endpoint_->send(std::move(p));
+        if (is_reached && !endpoint_->send(parcel{p})) return false;  // the node will try again
+        turns_.on_reply(p.group, to, *chunk, table_.now(), is_witness(p.message.to.store));
+        return is_reached;
+    }
+    // `link_budget` describes these four.
+    std::uint64_t take_room(port const& p, node_id to) {
+        if (is_exempt(p.sessions.group())) return UINT64_MAX;
+        auto const room = bytes_.take_room(p.sessions.group(), p.account, to);
+        if (room == 0) schedule_round();
+        return room;
+    }
+    void on_entries_sent(port& p, node_id to, std::uint64_t bytes) {
+        bytes_.on_sent(p.account, to, bytes);
+    }
+    template <class F>
+    void settle_entries(port& p, F in_flight) {
+        bytes_.settle(p.account, in_flight);
+    }
+    void pass_turn(group_id group) {
+        if (bytes_.pass(group)) schedule_round();
     }
     /// A node has finished a batch. The messages of all nodes leave together, after the batches
     /// that are queued. If those take long, pulses and messages leave in between
@@ -314,6 +340,7 @@ public:
     void flush() {
         if (!endpoint_) return;
         auto const now = settings_.clock.now();
+        backlog_.advance(now, budget_.is_timer_late(now - tick_at_));
         bool const is_pulse_late = pulse_at_ + round_max <= now;
         if (!is_pulse_late && (!round_began_ || now < *round_began_ + round_max)) return;
         if (is_pulse_late) pulse(now);
@@ -341,6 +368,9 @@ public:
     }
     void set_pending_writes(port& p, std::uint32_t count) {
         backlog_.on_change(std::exchange(p.pending_writes, count), count);
+    }
+    void on_writes_begun(port const& p, std::size_t count) {
+        backlog_.on_begun(p.pending_writes, count);
     }
     void set_exposed(port& p, bool is_exposed) {
         if (std::exchange(p.is_exposed, is_exposed)) --exposed_groups_;
@@ -386,7 +416,7 @@ private:
             if (of.table_.is_duplicate(peer)) return of.on_duplicate(peer);
             if (!of.table_.on_peer(peer)) return;
             // The link is up for the other host as soon as a frame arrives.
-            if (!peer.answered_at.empty()) of.pulse(peer.who);
+            if (!peer.answered_at.empty()) of.pulse(peer.who, std::nullopt);
             of.on_table_changed();
         }
         void on_lost(node_id id, bool dialled) {
@@ -420,8 +450,16 @@ private:
           budget_{settings_.wakes_per_second, settings_.awake_groups_max,
                   settings_.heartbeat_interval},
           backlog_{settings_.pending_writes_max},
+          bytes_{queue_bytes(), settings_.inflight_bytes_max},
           turns_{settings_.snapshot_transfers_max, settings_.election_timeout} {}
 
+    /// A transport without this option is taken to hold as much as TCP does by default.
+    std::uint64_t queue_bytes() const {
+        if constexpr (requires { std::uint64_t{settings_.transport.queue_bytes_max}; })
+            if (settings_.transport.queue_bytes_max != 0)
+                return settings_.transport.queue_bytes_max;
+        return 64U << 20U;
+    }
     failure check_attach(group_id group, node_id id) const {
         if (!endpoint_) return {errc::not_running, "the host is not open: call its async_open"};
         if (id != self_.id)
@@ -464,7 +502,9 @@ private:
     }
 
     void on_pulse(node_id from, messages::heartbeat const& beat) {
-        pulses_[from].hear(settings_.clock.now(), settings_.election_timeout);
+        auto const now = settings_.clock.now();
+        pulses_[from].hear(now, settings_.election_timeout);
+        distances_.on_pulse(from, beat, now, backlog_.is_large());
         table_.on_pulse(from, from_pulse(beat));
         set_disk_level(from, from_pulse(beat).level());
         set_slow_disk(from, (beat.round & slow_disk_bit) != 0);
@@ -681,6 +721,8 @@ private:
             table_.settle(*endpoint_);
             for (node_id const id : table_.take_changed()) {
                 turns_.on_link_changed(id);
+                bytes_.forget(id);
+                distances_.forget(id);
                 enqueue_where([id](port const& p) { return p.sessions.knows(id); });
             }
             if (listener_.on_change) listener_.on_change();
@@ -689,6 +731,7 @@ private:
             for (auto const& hello : kept_.take(group, table_))
                 on_introduction(hello.sender.self.id, {group, hello});
         for (auto& request : turns_.release(table_.now())) route(std::move(request));
+        give_turns();
         sweep();
         deliver_events();
         round_began_.reset();
@@ -696,6 +739,15 @@ private:
         endpoint_->flush();
         if (has_table_changed_ || !attached_.empty()) schedule_round();
         set_alarm();
+    }
+    /// Lets groups run a batch that have waited for room on a link, as they do for a slow disk.
+    void give_turns() {
+        for (auto due = bytes_.take_due(); !due.empty(); due = bytes_.take_due())
+            for (group_id const group : due) {
+                auto const* const p = find(group);
+                if (p) p->on_event(p->receiver, {group_event::kind::disk_recovered}, certificate_);
+                else bytes_.pass(group);
+            }
     }
 
     void set_alarm() {
@@ -711,6 +763,9 @@ private:
         auto const now = settings_.clock.now();
         auto const planned = std::exchange(tick_at_, instant::max());
         budget_.on_tick(now - planned);
+        backlog_.set_distance(distances_.longest(), settings_.election_timeout);
+        backlog_.advance(now, budget_.is_timer_late({}));
+        bytes_.advance(now, settings_.heartbeat_interval, distances_);
         pulses_[self_.id].hear(now, settings_.election_timeout);
         auto const before = table_.version();
         table_.advance(
@@ -737,12 +792,13 @@ private:
     void pulse(instant now) {
         pulse_at_ = now + settings_.heartbeat_interval;
         for (auto const& [id, l] : table_.all())
-            if (l.is_dialled) pulse(l.who);
+            if (l.is_dialled) pulse(l.who, now);
     }
-    void pulse(member_id to) {
+    void pulse(member_id to, std::optional<instant> stamp) {
         if (disk_ == disk_health::hung) return;
         auto beat = to_pulse(reached_);
         if (disk_ == disk_health::slow) beat.round |= slow_disk_bit;
+        if (stamp) distances_.stamp(to.id, beat, *stamp);
         endpoint_->send({{self_, to, {}, {}, beat}, {}, {}});
     }
 
@@ -765,6 +821,7 @@ private:
             slow_hosts_.erase(id);
             full_disks_.erase(id);
             pulses_.erase(id);
+            bytes_.forget(id);
             has_table_changed_ = true;
         }
     }
@@ -803,6 +860,8 @@ private:
     session_context context_;
     wake_budget budget_;
     write_backlog backlog_;
+    link_distances distances_;
+    link_budget bytes_;
     snapshot_turns turns_;
     boost::unordered_map<std::uint64_t, port> ports_;
     kept_hellos kept_;

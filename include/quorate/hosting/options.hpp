@@ -21,8 +21,12 @@ namespace quorate::inline v1 {
 /// The options of each node of a host. They mean the same as in `node_options`. The defaults are
 /// smaller, because each group keeps its log in memory and shares its links with all others.
 struct group_options {
+    /// With this `core.inflight_bytes_max`, a group's window is between 1 and 16 MiB, depending on
+    /// what the link delivers per round trip. Any other value is a fixed window.
+    static constexpr std::uint64_t inflight_bytes_automatic = (16U << 20U) - 1;
+
     /// The two intervals also apply to links, so all hosts should have the same values.
-    core_options core{.inflight_bytes_max = 1U << 20U};
+    core_options core{.inflight_bytes_max = inflight_bytes_automatic};
     std::uint32_t proposals_max = 65536;
     std::uint64_t proposal_bytes_max = 64U << 20U;
     std::uint64_t entry_bytes_max = 1U << 20U;
@@ -55,6 +59,7 @@ struct host_options {
     std::string name;
     std::string directory;  ///< of the shared log and the snapshots; created if it is missing
     /// The one endpoint of all groups. The host sets `group`, and raises `queue_parcels_max`.
+    /// Half of `queue_bytes_max` bounds the unacknowledged entries of all groups on one link.
     typename options_of<typename Policies::transport>::type transport{};
     /// As in `node_options`. Give `disk` a thread pool, or each sync blocks all groups.
     std::optional<typename Policies::blocking_executor> disk{};
@@ -87,9 +92,10 @@ struct host_options {
     std::uint32_t awake_groups_max = 4096;
     /// While this many writes are pending in all groups together, a group that has some rejects
     /// further ones with queue_full, and the host admits a sixteenth of `awake_groups_max`. A group
-    /// counts with at most 64, including forwarded ones, and with none while it has no leader. At
-    /// least 1. Too many: under overload, messages queue for longer than an election timeout.
-    std::uint32_t pending_writes_max = 1024;
+    /// counts with at most 64, including forwarded ones, and with none while it has no leader.
+    /// Too many: under overload, messages queue for longer than an election timeout.
+    /// 0: 1,024 besides the writes that only wait for the network, and at most 16,384 in all.
+    std::uint32_t pending_writes_max = 0;
     /// How many groups the host starts, or tells of a changed link, per second. A twentieth of it
     /// while the host is overloaded. After a lost link, a group that is awake or gets a call does
     /// not wait for its turn. At least 100.

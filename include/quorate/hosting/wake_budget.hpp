@@ -48,8 +48,11 @@ public:
     /// long the next tick has been due. A host that is a heartbeat late admits a sixteenth. So does
     /// one with a full `write_backlog`: its timer may be on time while messages queue in its links.
     bool admits_caller(duration overdue, bool has_backlog = false) const {
-        bool const is_late = heartbeat_interval_ < std::max(delay_, overdue);
+        bool const is_late = is_timer_late(overdue);
         return awake_ < (is_late || has_backlog ? std::max(1U, awake_max_ / 16) : awake_max_);
+    }
+    bool is_timer_late(duration overdue) const {
+        return heartbeat_interval_ < std::max(delay_, overdue);
     }
 
     /// Whether a group may write although the host refuses callers. Such turns come at the rate of

@@ -259,6 +259,7 @@ private:
                                        .log_slack_bytes = options_.log_slack_bytes,
                                        .small_state_bytes_max = options_.small_state_bytes_max};
         o.disk_reserve_bytes = c.disk_reserve_bytes;
+        o.transport.queue_bytes_max = options_.queue_bytes_max;
         o.witness = is_witness_host(n);
         if (c.has_disk_executor) o.disk = executor{world_, p, executor::kind::disk, h.disk_latency};
         if (c.machine) o.machine = executor{world_, p, executor::kind::cpu, h.machine_latency};

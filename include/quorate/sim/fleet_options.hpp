@@ -23,8 +23,9 @@ struct fleet_options {
     duration cost_per_look{};  ///< see `process`
     /// The threads of each host's `disk` executor. 0: each job has a thread of its own.
     std::uint32_t disk_threads = 0;
-    std::uint32_t pending_writes_max = 1024;
+    std::uint32_t pending_writes_max = 0;
     std::uint64_t live_bytes_max = std::uint64_t{4} << 30U;
+    std::uint64_t queue_bytes_max = 64U << 20U;  ///< of the transport; sets the budget of a link
 };
 
 }  // namespace quorate::inline v1::sim

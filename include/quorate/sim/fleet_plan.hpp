@@ -44,6 +44,7 @@ struct fleet_plan {
         p.options.small_state_bytes_max = pick(dice, 0U, 100U, 300U, 1200U, 65536U);
         p.options.disk_threads = pick(dice, 0U, 0U, 1U, 4U);
         p.chunk_bytes_per_ms = pick(dice, 0U, 0U, 3U, 30U);
+        p.options.queue_bytes_max = pick(dice, 8U, 65536U, 65536U) << 10U;
         return p;
     }
 };
@@ -92,7 +93,8 @@ inline std::string describe(fleet_plan const& p) {
            " groups active at once, " + n(p.options.wakes_per_second) +
            " idle groups woken a second, log space reclaimed above an excess of " +
            n(p.options.log_slack_bytes >> 10U) + " KiB, snapshots kept in the log up to " +
-           n(p.options.small_state_bytes_max) + " bytes, " + n(p.options.disk_threads) +
+           n(p.options.small_state_bytes_max) + " bytes, link queues of " +
+           n(p.options.queue_bytes_max >> 10U) + " KiB, " + n(p.options.disk_threads) +
            " disk threads and " + n(p.chunk_bytes_per_ms) +
            " snapshot bytes sent per ms (0: no bound)";
 }

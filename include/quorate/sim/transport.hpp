@@ -21,7 +21,8 @@ struct transport {
     struct options {
         sim::network* net = nullptr;
         process* owner = nullptr;
-        std::uint64_t group = 0;  ///< a host sets `any_group`
+        std::uint64_t group = 0;                     ///< a host sets `any_group`
+        std::uint64_t queue_bytes_max = 64U << 20U;  ///< only sets a host's budget for each link
     };
     template <class Executor, class Receiver>
     class endpoint;

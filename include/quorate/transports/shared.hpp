@@ -4,6 +4,8 @@
 #define QUORATE_TRANSPORTS_SHARED_HPP
 
 #include <boost/smart_ptr/intrusive_ptr.hpp>
+#include <cstddef>
+#include <cstdint>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/timing/contact_clock.hpp>
@@ -95,6 +97,20 @@ public:
     }
     bool has_slow_disk(node_id id) { return port_ && links_->has_slow_disk(*port_, id); }
     bool is_snapshot_queued(node_id to) { return port_ && links_->is_snapshot_queued(*port_, to); }
+    void on_writes_begun(std::size_t count) {
+        if (port_) links_->on_writes_begun(*port_, count);
+    }
+    std::uint64_t take_room(node_id to) { return port_ ? links_->take_room(*port_, to) : 0; }
+    void on_entries_sent(node_id to, std::uint64_t bytes) {
+        if (port_) links_->on_entries_sent(*port_, to, bytes);
+    }
+    template <class F>
+    void settle_entries(F in_flight) {
+        if (port_) links_->settle_entries(*port_, in_flight);
+    }
+    void pass_turn() {
+        if (port_) links_->pass_turn(group_);
+    }
 
 private:
     boost::intrusive_ptr<Links> links_;

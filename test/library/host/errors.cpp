@@ -32,7 +32,6 @@ BOOST_AUTO_TEST_CASE(a_bad_option_is_named_and_nothing_is_created) {
         {"groups_max", [](auto& o) { o.groups_max = 0; }},
         {"live_bytes_max", [](auto& o) { o.live_bytes_max = 0; }},
         {"awake_groups_max", [](auto& o) { o.awake_groups_max = 0; }},
-        {"pending_writes_max", [](auto& o) { o.pending_writes_max = 0; }},
         {"wakes_per_second", [](auto& o) { o.wakes_per_second = 99; }},
         {"snapshot_transfers_max", [](auto& o) { o.snapshot_transfers_max = 0; }},
         {"snapshot_jobs_max", [](auto& o) { o.snapshot_jobs_max = 0; }},

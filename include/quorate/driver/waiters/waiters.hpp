@@ -334,6 +334,7 @@ private:
         auto const why = pump.append(
             commands, [&](log_index at) { writes->proposed(g, stamp.empty() ? at : next(at)); });
         if (why != errc::ok) writes->reject(g, why, raft.self(), network_);
+        else network_.host().on_writes_begun(commands.size());
     }
     template <class Raft>
     bytes_view stamp_for(Raft const& raft) {
@@ -396,6 +397,7 @@ private:
         // An election takes one to two timeouts. It does not help a node that was removed.
         auto const election = 2 * options_.core.election_timeout;
         auto const succeeded = raft.is_removed() ? now_ : now_ + election;
+        if (raft.leader()) network_.host().on_writes_begun(g.writes.size());
         writes->forward(g, raft, now_ + options_.forward_timeout, succeeded, network_);
     }
     /// If no leader can be asked, what has gathered waits as long as it may; what may not wait

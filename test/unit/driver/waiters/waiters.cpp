@@ -56,6 +56,7 @@ constexpr member_id other{{2}, {2, 2}};
 struct fixture {
     struct no_endpoint {
         no_endpoint& host() { return *this; }
+        static void on_writes_begun(std::size_t /*count*/) {}
         static bool has_full_member() { return false; }
         static disk_level own_disk_level() { return disk_level::ample; }
         static disk_level disk_level_of(node_id) { return disk_level::ample; }
