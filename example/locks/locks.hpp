@@ -27,7 +27,7 @@ struct locks {
     struct place { std::string lock, id; };  ///< the number of claims ahead of this one
     /// In a watch, `ahead` is that of the last answer. Then other claims do not wake the watch.
     struct turn { std::string lock, id, ahead; };
-    struct standing { std::uint64_t token; std::string ahead; };  ///< the ID of the previous claim
+    struct standing { std::uint64_t token; std::string ahead; };  ///< `ahead` is a claim's ID
     using query = std::variant<holder, deadline, place, turn>;
 
     static bool admissible(command const& c) {

@@ -178,7 +178,9 @@ public:
         auto const id = take_request(number).call;
         auto* const c = calls_.pending(id);
         if (!c) return false;
-        bool const is_unfit = is_temporary(e) || e == errc::wrong_group;
+        // One watch beyond the member's limit must not move all the others.
+        bool const is_surplus = c->kind == call_kind::watch && e == errc::queue_full;
+        bool const is_unfit = !is_surplus && (is_temporary(e) || e == errc::wrong_group);
         // A watch may last for days, so it stays in its lane, and returns with it.
         if (c->kind == call_kind::read || !is_unfit) c->lane = call_lane::current;
         make_ready(id);
@@ -317,7 +319,7 @@ private:
 
     void prepare_read(call_state& c, send_turn const& turn, wake_time& time) {
         c.needs_seen = c.needs_seen && c.seen.cluster == turn.seen.cluster;  // unless restored
-        if (c.mode.is == read_mode::kind::within && !c.needs_seen) c.seen = turn.seen;
+        if (c.mode.is != read_mode::kind::linearizable && !c.needs_seen) c.seen = turn.seen;
         c.late_at = turn.distance ? nearby_router::late_at(time.now(), c.deadline, *turn.distance)
                                   : instant::max();
         next_late_ = std::min(next_late_, c.late_at);

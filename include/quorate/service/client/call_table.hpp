@@ -83,7 +83,7 @@ public:
         std::uint64_t write = 0;                ///< its id in the session's window
         call_lane lane = call_lane::current;
         bool needs_seen = false;           ///< an answer was recent enough, but older than `seen`
-        log_position seen{};               ///< by its client, when a read with `within` was sent
+        log_position seen{};               ///< by its client, when a nearby read was sent
         instant late_at = instant::max();  ///< of a read at a nearby member
     };
 

@@ -22,7 +22,7 @@ namespace quorate::inline v1::service {
 
 /// Pays with pauses for the work around the queries of watches, which is spread over threads and
 /// cannot be timed. Each price is about ten times the CPU time. All nodes of a port share one
-/// budget, or else each group of a host could take a tenth (rule: watches-are-paced). Pure.
+/// budget. Beyond it, each has only one round per `pause_max` (rule: watches-are-paced). Pure.
 class watch_budget {
 public:
     using time_point = std::chrono::steady_clock::time_point;

@@ -243,7 +243,18 @@ BOOST_AUTO_TEST_CASE(a_nearby_read_sees_the_completed_writes) {
         BOOST_TEST((r.at[3].reads == 2 && r.at[1].reads == 0));
         r.result_of(r.begin(call_kind::write));
         BOOST_TEST(r.read() == "1");
+        BOOST_TEST(r.read(monotonic) == "1");
     }
+}
+
+BOOST_AUTO_TEST_CASE_TEMPLATE(a_watch_beyond_the_limit_moves_no_other, Hosts, settings) {
+    regions r{Hosts::value};
+    r.begin(call_kind::watch);
+    r.pass(1s);
+    r.at[3].rejects = errc::queue_full;
+    r.begin(call_kind::watch);
+    BOOST_TEST(r.watchers_after(10s) == "13");
+    BOOST_TEST(r.at[3].watches == 2);
 }
 
 BOOST_AUTO_TEST_CASE_TEMPLATE(only_the_leader_can_refuse_a_query, Hosts, settings) {
