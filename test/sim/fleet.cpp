@@ -72,6 +72,11 @@ struct open_fleet : sim::fleet {
         for (auto const n : refresh(g).replicas()) all.insert(g.status(n).cluster);
         return all.size() - all.count({});
     }
+    std::uint64_t terms() {
+        std::uint64_t sum = 0;
+        for (auto& g : groups()) sum += refresh(g).status(1).term.value;
+        return sum;
+    }
     void isolate(std::size_t n) {
         for (std::size_t other = 1; other <= size(); ++other) {
             net().cut(n, other);
@@ -116,11 +121,6 @@ struct crowded_fleet : open_fleet {
                        at(3).node->status().resting ==
                    3 * count;
         });
-    }
-    std::uint64_t terms() {
-        std::uint64_t sum = 0;
-        for (auto& g : groups()) sum += refresh(g).status(1).term.value;
-        return sum;
     }
 };
 
@@ -311,7 +311,12 @@ BOOST_AUTO_TEST_CASE(a_slow_disk_keeps_no_group_awake) {
     f.at(3).disk_latency = {f.timeouts(2), f.timeouts(2)};
     f.write_to_all(milliseconds{40});
     for (int round = 0; round < 3; ++round) BOOST_TEST(f.write_to_all(milliseconds{40}) == f.count);
-    f.run_for(milliseconds{150});
+    // A new leader wakes when host 3 answers its probe, so the last writes must cause no handover.
+    for (std::uint64_t before = 0, round = 0; before != f.terms() && round < f.count; ++round) {
+        before = f.terms();
+        BOOST_TEST(f.write_to_all(milliseconds{40}) == f.count);
+        f.run_for(milliseconds{150});
+    }
     for (int look = 0; look < 20; ++look, f.run_for(milliseconds{60})) BOOST_TEST(f.awake(1) == 0U);
     f.recover();
 }
