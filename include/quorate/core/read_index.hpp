@@ -198,7 +198,7 @@ template <class Rules>
 void commit_read_index(state<Rules>& s, log_index index) {
     auto const is_from_leader = [&](log_index i) { return s.log.term_at(i) == s.ballot.term; };
     // The leader's first entry is a read index even before it commits.
-    if (s.commit < index && is_from_leader(index) && is_from_leader(index - 1)) s.commit = index;
+    if (index && is_from_leader(index) && is_from_leader(index - 1)) follow_commit(s, index, index);
 }
 
 template <class Rules>
