@@ -171,18 +171,16 @@ class Lock:
             if (token := self._join_or_renew(until)) is None:
                 continue
             renew_at = sent + self._lease / 3
+            self._start_renewer(renew_at)  # after the wait, it would delay each hand-over
             if token == 0:
                 with contextlib.suppress(TimeoutError):
                     token = self._wait_for_turn(min(renew_at, until))
                 if token == 0 and now() >= until:
                     raise TimeoutError("another client has the lock")
-            if token != 0 and now() < renew_at:  # a late answer leaves too little of the lease
-                with self._changed:
+            with self._changed:
+                if token != 0 and now() < renew_at:  # a late answer leaves too little of the lease
                     self.token, self._held_until = token, self._end_of_lease(sent)
-                    arguments = self._service.copy(), self._claim, sent
-                    self._renewer = threading.Thread(target=self._keep, args=arguments, daemon=True)
-                    self._renewer.start()
-                return token
+                    return token
 
     def is_held(self) -> bool:
         """Once it is false, it stays false until the next `acquire`."""
@@ -249,16 +247,29 @@ class Lock:
             answer = self._service.call(f"queries/place?unlike={answer['tag']}", self._claim, until)
         return 0
 
-    def _keep(self, service: Service, claim: Mapping[str, str], sent: float) -> None:
-        """Renews until the lock is not held."""
-        def is_over() -> bool:
-            return self._renewer is not threading.current_thread() or not self.is_held()
+    def _start_renewer(self, renew_at: float) -> None:
+        renewer = threading.Thread(target=self._keep, args=(self._claim, renew_at), daemon=True)
+        with self._changed:
+            self._renewer = renewer
+            self._changed.notify_all()
+        renewer.start()
 
+    def _keep(self, claim: Mapping[str, str], renew_at: float) -> None:
+        """Renews from `renew_at` on, until the lock is not held."""
+        def is_replaced() -> bool:
+            return self._renewer is not threading.current_thread()
+
+        def is_over() -> bool:
+            return is_replaced() or not self.is_held()
+
+        with self._changed:
+            while not is_replaced() and (left := renew_at - now()) > 0:
+                self._changed.wait(left)
+            if is_over():
+                return
+            service = self._service.copy()
         with contextlib.closing(service), contextlib.suppress(Rejected, TimeoutError):
             while True:
-                with self._changed:
-                    if self._changed.wait_for(is_over, sent + self._lease / 3 - now()):
-                        return
                 sent = now()
                 result = service.call("commands/renew", claim, self._held_until)["result"]
                 with self._changed:
@@ -267,6 +278,8 @@ class Lock:
                     is_ours = result and result["token"] == self.token
                     self._held_until = self._end_of_lease(sent) if is_ours else -math.inf
                     self._changed.notify_all()
+                    if self._changed.wait_for(is_over, sent + self._lease / 3 - now()):
+                        return
 
     def _stop_renewing(self) -> None:
         with self._changed:
