@@ -103,6 +103,9 @@ def handovers_per_second(make: MakeLock, contenders: int) -> float:
     go, is_over = forking.Event(), forking.RawValue(ctypes.c_bool, False)
 
     def contend(i: int) -> None:
+        own = make(f"{name}-{i}", LONG_LEASE)  # the first requests of a forked process are slow
+        own.acquire()
+        own.release()
         lock = make(name, LONG_LEASE)
         started.release()
         go.wait()
@@ -115,7 +118,7 @@ def handovers_per_second(make: MakeLock, contenders: int) -> float:
     with running(contend, contenders) as clients:
         assert all(started.acquire(timeout=PATIENCE) for _ in clients), "a client has not started"
         go.set()
-        until("the first hand-overs", lambda: handovers.value >= 2)
+        until("the first hand-overs", lambda: handovers.value > contenders // 8)
         time.sleep(WARM_UP_SECONDS)
         before, began = handovers.value, time.monotonic()
         time.sleep(ROUND_SECONDS)
