@@ -248,6 +248,9 @@ run_upgrade() { # 30: rolling upgrades from the released servers, under load
         check test/servers/upgrade/upgrade.py --seed $seed $old/stock $clang/stock2 \
             $demo/quoratectl $clang/upgrade_client $old/stock_client
     done
+    built clang locks_elect preloaded &&
+        check test/servers/locks/run --only queue_is_fair build/released/d70280c1/bin/locks \
+            $clang/locks_elect build/clang/test/libpreloaded.so
 }
 run_released() { # 60: the released examples, demos and tutorials with the current headers
     install_for_all_stages
