@@ -210,6 +210,7 @@ private:
         request_.may = verdict.may;
         phase_ = phase::body;
         if (head.is_chunked) chunks_.emplace(bytes_max, limits_.head_bytes_max);
+        else body_.expect(static_cast<std::size_t>(head.content_length));
         if (input_.size() < (head.is_chunked ? 1 : head.content_length) && !head.is_http_1_0 &&
             same_word(head.field("Expect"), "100-continue"))
             output_ += "HTTP/1.1 100 Continue\r\n\r\n";
