@@ -162,4 +162,48 @@ BOOST_AUTO_TEST_CASE(a_rehearsal_takes_a_factory) {
         "the command at index 3 has a different result in the new program; see doc/upgrading.md");
 }
 
+struct slow_saver : counter {
+    static inline std::optional<quorate::clocks::manual> clock;
+    void save(quorate::writer& out) const {
+        if (clock) clock->advance(value * 1ms);
+        counter::save(out);
+    }
+};
+struct slow_background_saver : slow_saver {
+    slow_saver freeze() const { return {{value}}; }
+};
+
+/// The saves take 99, 100 and 101 ms.
+template <class Machine>
+std::vector<std::string> pause_warnings() {
+    std::vector<std::string> lines;
+    basic_cluster<test_policies, Machine> c{1};
+    auto o = c.options(1, c);
+    o.nobody_else = true;
+    o.observer.lines = &lines;
+    c.make(1, o);
+    BOOST_REQUIRE(c.bootstrap());
+    BOOST_REQUIRE(c.until([&] { return c[1].status().is_leader(); }));
+    slow_saver::clock = c.clock;
+    for (std::int64_t const more : {99, 1, 1}) {
+        outcome_of_call<std::int64_t> written;
+        c[1].async_propose(more, written.handler());
+        BOOST_REQUIRE(c.until([&] { return written.calls != 0; }));
+        outcome_of_call<quorate::snapshot_report> saved;
+        c[1].async_take_snapshot(saved.handler());
+        BOOST_REQUIRE(c.until([&] { return saved.calls != 0; }));
+    }
+    slow_saver::clock.reset();
+    std::erase_if(lines,
+                  [](auto const& line) { return line.find("cow_map") == std::string::npos; });
+    return {lines.begin(), lines.end()};
+}
+
+BOOST_AUTO_TEST_CASE(a_save_that_pauses_writes_names_the_remedy_once) {
+    auto const lines = pause_warnings<slow_saver>();
+    BOOST_REQUIRE(lines.size() == 1U);
+    BOOST_TEST(lines[0].starts_with("a snapshot paused writes for 100 ms"));
+    BOOST_TEST(pause_warnings<slow_background_saver>().empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
