@@ -6,6 +6,8 @@
 //
 //   nodes                    three nodes on disk in the directory PLACE; the leader writes
 //   stream                   quorate::client writes to stock at the address PLACE, in a session
+//   stream-large, http-large stock, with values of 1 MiB and 1 MB
+//   fill                     as stream, with different keys; their number replaces SECONDS
 //   http-write, http-read    stock; these and the next three have a connection for each request
 //   set, get                 kv
 //   etcd-http                etcd's JSON gateway
@@ -73,10 +75,11 @@ private:
     std::vector<double> latencies_;
 };
 
-void stream(std::string const& address, std::uint32_t width, stopwatch& watch) {
+void stream(std::string const& address, std::string const& article, std::uint32_t width,
+            stopwatch& watch) {
     asio::io_context context{1};
     quorate::client<stock> shop{context.get_executor(), {.servers = {address}}};
-    stock::command const command = stock::add{value, 1};
+    stock::command const command = stock::add{article, 1};
     auto running = width;
     auto const write = [&](auto const& again, steady::time_point sent) -> void {
         shop.async_propose(command, [&, sent](error_code ec, bool) mutable {
@@ -88,6 +91,29 @@ void stream(std::string const& address, std::uint32_t width, stopwatch& watch) {
     for (std::uint32_t i = 0; i < width; ++i)  // of many, one in sixteen is timed, as in nodes.hpp
         write(write, width <= 64 || i % 16 == 0 ? steady::now() : steady::time_point{});
     context.run();
+}
+
+/// The keys have up to 15 characters, and come in a scattered order.
+point fill(std::string const& address, std::uint32_t width, std::uint64_t keys) {
+    asio::io_context context{1};
+    quorate::client<stock> shop{context.get_executor(), {.servers = {address}}};
+    std::vector<double> latencies;
+    std::uint64_t begun = 0;
+    auto const write = [&](auto const& again) -> void {
+        if (begun == keys) return;
+        stock::command const command =
+            stock::add{std::to_string((++begun * 0x9E3779B97F4A7C15U) >> 16U), 1};
+        shop.async_propose(command, [&, sent = steady::now()](error_code ec, bool) {
+            if (ec) check(false, quorate::message_of(ec));
+            latencies.push_back(microseconds(steady::now() - sent));
+            again(again);
+        });
+    };
+    auto const start = steady::now();
+    for (std::uint32_t i = 0; i < width; ++i) write(write);
+    while (latencies.size() < keys) context.run_one();
+    auto const seconds = microseconds(steady::now() - start) / 1e6;
+    return summary(width, latencies, seconds);
 }
 
 asio::ip::tcp::socket connect(asio::io_context& context, std::string const& address) {
@@ -227,7 +253,10 @@ point measure(std::string const& kind, std::string const& place, std::uint32_t w
                     .per_point = std::chrono::milliseconds{static_cast<int>(1000 * seconds)},
                     .directory = place})
             .front();
+    if (kind == "fill") return fill(place, width, static_cast<std::uint64_t>(seconds));
     std::map<std::string, std::string> const requests{
+        {"http-large", post("/v1/commands/add",
+                            R"({"article":")" + std::string(1'000'000, 'x') + R"(","count":1})")},
         {"http-write", post("/v1/commands/add", R"({"article":")" + value + R"(","count":1})")},
         {"http-read", post("/v1/queries/left", R"({"article":")" + value + R"("})")},
         {"set", "*3\r\n$3\r\nSET\r\n$4\r\nnail\r\n$256\r\n" + value + "\r\n"},
@@ -236,7 +265,8 @@ point measure(std::string const& kind, std::string const& place, std::uint32_t w
                                              quorate::service::to_base64(value) + R"("})")}};
     stopwatch watch{seconds};
     asio::io_context context;
-    if (kind == "stream") stream(place, width, watch);
+    if (kind == "stream") stream(place, value, width, watch);
+    else if (kind == "stream-large") stream(place, std::string(1U << 20U, 'x'), width, watch);
     else if (kind == "etcd-grpc") grpc_puts{connect(context, place), watch}.run(width);
     else connections(place, requests.at(kind), width, watch);
     return watch.result(width);

@@ -1,0 +1,115 @@
+#!/usr/bin/env python3
+# Copyright (c) 2026 the quorate authors.
+# Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+"""Measures snapshots of a large state, and large commands, in about two minutes (doc/speed.md).
+
+BIN has the programs stock, bench_cow_stock and bench_service. Exits with 3 if a figure misses its
+target. Needs Linux, and a system that runs nothing else."""
+import argparse
+import concurrent.futures
+import contextlib
+import statistics
+import time
+from collections.abc import Callable, Sequence
+from typing import TypeVar
+
+from cluster import ADD, SERVE, Client, Cluster, Server, run, temporary_folder
+from comparison import Comparison
+
+Subject = TypeVar("Subject")
+
+ROUND_SECONDS = 2
+PAUSE_RATIO_MIN = 20
+STREAM_RATIO_MIN = 1.4
+HTTP_RATIO_MIN = 0.95
+
+
+def longest_write_ms(server: Server) -> float:
+    """Of one client that keeps writing while the server takes a snapshot."""
+    longest = 0.0
+    with (contextlib.closing(Client(server.at)) as client,
+          concurrent.futures.ThreadPoolExecutor() as pool):
+        assert client.write(*ADD) == "applied"
+        snapshot = pool.submit(server.post, "/v1/snapshots")
+        while not snapshot.done():
+            began = time.monotonic()
+            assert client.write(*ADD) == "applied"
+            longest = max(longest, time.monotonic() - began)
+            time.sleep(0.001)  # leaves the CPUs to the server
+        assert snapshot.result()[0] == 200, snapshot.result()
+    return longest * 1000
+
+
+def usage(cluster: Cluster) -> tuple[float, float, float]:
+    """The applied entries, and the CPU milliseconds and page faults of all servers."""
+    return (cluster.settle().status()["applied"],
+            sum(server.cpu_seconds() for server in cluster) * 1000,
+            sum(int(server.proc("stat").read_text().split()[9]) for server in cluster))
+
+
+class Bench(Comparison):
+    def medians(self, subjects: Sequence[Subject],
+                measure: Callable[[Subject], Sequence[float]]) -> list[list[float]]:
+        """Measures the subjects in turns, and returns the figures of each."""
+        rounds = [[measure(subject) for subject in subjects] for _ in range(self.given.rounds)]
+        return [[statistics.median(figure) for figure in zip(*samples, strict=True)]
+                for samples in zip(*rounds, strict=True)]
+
+    def rate(self, kind: str, server: Server, width: int, length: float) -> float:
+        load = self.given.bin / "bench_service"
+        return float(run(load, kind, server.at, width, length).split()[0])
+
+    def fill_and_save(self, program: str) -> list[float]:
+        with Server(self.given.bin / program, program=SERVE,
+                    folder=temporary_folder(self.given.dir)) as server:
+            rate = self.rate("fill", server.start_alone(), 1024, self.given.keys)
+            figures = [longest_write_ms(server), rate, server.resident_bytes() / 2**20]
+            server.wipe()
+        return figures
+
+    def state(self) -> None:
+        plain, cow = self.medians(["stock", "bench_cow_stock"], self.fill_and_save)
+        for name, (pause, rate, mib) in ("std::map", plain), ("cow_map", cow):
+            self.report(f"{name}, {self.given.keys:,} keys: the longest write during a snapshot "
+                        f"takes {pause:.1f} ms; filled at {rate:,.0f} keys/s; {mib:.0f} MiB")
+        self.report(f"cow_map has 1/{plain[0] / cow[0]:.0f} of the pause, {cow[1] / plain[1]:.2f} "
+                    f"of the fill rate, and {cow[2] / plain[2]:.2f} of the memory",
+                    plain[0] >= PAUSE_RATIO_MIN * cow[0], f"1/{PAUSE_RATIO_MIN} of the pause")
+
+    def compare(self, kind: str, ratio_min: float) -> None:
+        def measure(cluster: Cluster) -> list[float]:
+            before = usage(cluster)
+            rate = self.rate(kind, cluster.leader(), 4, ROUND_SECONDS)
+            count, cpu, faults = (b - a for a, b in zip(before, usage(cluster), strict=True))
+            return [rate, cpu / count, faults / count]
+
+        with contextlib.ExitStack() as stack:
+            clusters = [
+                stack.enter_context(Cluster(bin / "stock", folder=temporary_folder(self.given.dir)))
+                for bin in (self.given.bin, self.given.baseline) if bin]
+            for cluster in clusters:  # fresh memory and fresh files are slower
+                measure(cluster.bootstrap())
+            figures = self.medians(clusters, measure)
+        for name, (rate, cpu, faults) in zip(("this build", "baseline"), figures, strict=False):
+            self.report(f"{name}, 4 in flight: {rate:.0f} commands/s; three servers take "
+                        f"{cpu:.1f} ms of CPU and {faults:.0f} page faults for each")
+        if self.given.baseline:
+            ratio = figures[0][0] / figures[1][0]
+            self.report(f"{kind}: {ratio:.2f} times the baseline", ratio >= ratio_min,
+                        str(ratio_min))
+
+    def stream(self) -> None:
+        self.compare("stream-large", STREAM_RATIO_MIN)
+
+    def http(self) -> None:
+        self.compare("http-large", HTTP_RATIO_MIN)
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--keys", type=int, default=1_000_000, help="of the part state")
+    Bench(parser, ["state", "stream", "http"]).main()
+
+
+if __name__ == "__main__":
+    main()
