@@ -59,7 +59,7 @@ public:
 
     // ---- from any thread (calls/engine.hpp)
 
-    void submit(bytes_view command, pending_write write);
+    void submit(writer& command, pending_write write);
     void submit(pending_read read);
     void cancel(cancellation c);
     void ask(any_request<quorum> r);
@@ -191,7 +191,7 @@ running_engine<Policies>::running_engine(executor_type const& executor,
       replica_{options_, link_, mail_, std::move(machine)} {}
 
 template <class Policies>
-void running_engine<Policies>::submit(bytes_view command, pending_write write) {
+void running_engine<Policies>::submit(writer& command, pending_write write) {
     pointer woken;
     auto const push = [&](bool is_urgent) {
         return inbox_.push(
@@ -199,7 +199,7 @@ void running_engine<Policies>::submit(bytes_view command, pending_write write) {
             is_urgent);
     };
     auto why = push(false);
-    if (why == errc::queue_full && replica_.is_urgent(command)) why = push(true);
+    if (why == errc::queue_full && replica_.is_urgent(command.view())) why = push(true);
     if (woken) wake(woken);
     if (why == errc::ok) return;  // this engine may be gone
     if (!link_.has_context()) return;
@@ -388,7 +388,7 @@ QUORATE_OF_ENGINE group_id engine<Policies>::group() const {
     else return {1};
 }
 template <class Policies>
-QUORATE_OF_ENGINE void engine<Policies>::submit(bytes_view command, write_operation op,
+QUORATE_OF_ENGINE void engine<Policies>::submit(writer& command, write_operation op,
                                                 std::uint64_t id) {
     running(*this).submit(command, pending_write{std::move(op), id});
 }

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <mutex>
+#include <quorate/codecs/block_cache.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/calls/operation.hpp>
@@ -51,10 +52,10 @@ struct gathered {
 class inbox {
 public:
     /// Takes an encoded command. After an error (command_too_large, queue_full, not_running) the
-    /// caller still owns `write`.
+    /// caller still owns `write`. Otherwise a large command may be moved, which leaves it empty.
     template <class First>
-    errc push(bytes_view command, pending_write& write, write_budget& budget,
-              std::uint64_t bytes_max, First notice_first, bool is_urgent = false) {
+    errc push(writer& command, pending_write& write, write_budget& budget, std::uint64_t bytes_max,
+              First notice_first, bool is_urgent = false) {
         if (command.size() > bytes_max) return errc::command_too_large;
         std::lock_guard const lock{guard_};
         if (is_closed_) return errc::not_running;
@@ -63,7 +64,9 @@ public:
         if (!std::exchange(has_requests_, true)) notice_first();
         write.bytes = command.size();
         waiting.writes.push_back({std::move(write), waiting.commands.size()});
-        waiting.commands.bytes(command);
+        if (waiting.commands.size() == 0 && codecs::block_cache::block_bytes_min <= command.size())
+            waiting.commands = std::exchange(command, {});
+        else waiting.commands.bytes(command.view());
         return errc::ok;
     }
 

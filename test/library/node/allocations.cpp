@@ -2,22 +2,32 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <algorithm>
 #include <atomic>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/thread_pool.hpp>
 #include <boost/test/unit_test.hpp>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
+#include <functional>
 #include <new>
+#include <quorate/client.hpp>
 #include <quorate/codec.hpp>
+#include <quorate/codecs/block_cache.hpp>
 #include <quorate/machines/sessions.hpp>
+#include <quorate/server.hpp>
 #include <quorate/turn_done.hpp>
 #include <span>
+#include <string>
 #include <support/lone_host.hpp>
+#include <support/lone_node.hpp>
 #include <utility>
 #include "embedded_cluster.hpp"
 #include "three_nodes.hpp"
 
 namespace {
 std::atomic<std::size_t> allocated{0};
+std::atomic<std::size_t> allocated_bytes{0};
 std::atomic<std::size_t> freed{0};
 std::atomic<std::size_t> by_asio{0};
 }  // namespace
@@ -25,6 +35,7 @@ std::atomic<std::size_t> by_asio{0};
 // Of the whole program; only this file looks at the count.
 void* operator new(std::size_t size) {
     ++allocated;
+    allocated_bytes += size;
     if (void* const p = std::malloc(size)) return p;
     throw std::bad_alloc{};
 }
@@ -118,6 +129,48 @@ BOOST_AUTO_TEST_CASE(a_single_write_allocates_one_buffer_on_each_node) {
     three_nodes t;
     t.start(2);
     BOOST_TEST(allocations_of_one(t, 1, 300) < 2.1);
+}
+
+struct hashing {
+    using command = std::string;
+    using result = std::uint64_t;
+    static result apply(command const& c) { return std::hash<std::string>{}(c); }
+    std::uint8_t unused = 0;
+};
+
+// The server decodes a command to check it, and the node to apply it. All other buffers are reused.
+BOOST_AUTO_TEST_CASE(a_large_command_allocates_only_its_two_decodings) {
+    wal_test::temporary_directory const directory;
+    boost::asio::thread_pool disk{1};
+    boost::asio::io_context context;
+    quorate::node<quorate::sessions<hashing>> node{
+        context.get_executor(), quorate_test::lone_node_options(directory.path(), disk)};
+    quorate::server_options options;
+    options.listen = "0";
+    options.log = [](auto) {};
+    quorate::server const server{node, options};
+    node.async_bootstrap({{{1}, "127.0.0.1:0"}}, [](error_code, quorate::start_report const&) {});
+    quorate::client<hashing> client{
+        context.get_executor(),
+        {.servers = {server.local_address()}, .timeout = std::chrono::minutes{2}}};
+    std::string command;
+    while (command.size() < (1U << 20U)) command += std::to_string(command.size());
+    auto least = SIZE_MAX;  // the first writes fill the cache, and some begin a new segment
+    for (int round = 0; round < 5; ++round) {
+        auto const before = allocated_bytes.load();
+        for (int i = 0; i < 4; ++i) {
+            ++command.back();
+            bool is_done = false;
+            client.async_propose(command, [&](error_code ec, std::uint64_t hash) {
+                BOOST_TEST((!ec && hash == hashing::apply(command)));
+                is_done = true;
+            });
+            while (!is_done) context.run_one();
+        }
+        least = std::min(least, (allocated_bytes - before) / 4);
+    }
+    BOOST_TEST_MESSAGE("a command allocates " << least << " bytes");
+    if (quorate::codecs::caches_blocks) BOOST_TEST(least < command.size() * 5 / 2);
 }
 
 BOOST_AUTO_TEST_CASE(a_write_in_a_window_allocates_nothing) {

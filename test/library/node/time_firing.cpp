@@ -77,7 +77,7 @@ error_code forward_unchecked(Cluster& c, Command const& command) {
     quorate::writer bytes;
     quorate::encode_value(bytes, command);
     quorate::driver::engine_access::of(c[c.follower()])
-        ->submit(bytes.view(),
+        ->submit(bytes,
                  quorate::driver::make_operation<error_code, quorate::driver::write_result>(
                      handler, c.context.get_executor()),
                  0);

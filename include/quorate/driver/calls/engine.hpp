@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <quorate/codecs/writer.hpp>
 #include <quorate/driver/calls/engine_access.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/machine/machine.hpp>
@@ -54,8 +55,8 @@ public:
     /// The `group` option of its transport; 1 if the transport has no such number.
     QUORATE_OF_ENGINE group_id group() const;
 
-    /// Takes a write. Its encoded command is copied.
-    QUORATE_OF_ENGINE void submit(bytes_view command, write_operation op, std::uint64_t id);
+    /// Takes a write. Its encoded command is copied, or moved if it is large.
+    QUORATE_OF_ENGINE void submit(writer& command, write_operation op, std::uint64_t id);
     QUORATE_OF_ENGINE void submit(pending_read read);
     /// Ends a write or a read. They go through the inbox, and so does this; otherwise the
     /// cancellation could overtake what it ends.

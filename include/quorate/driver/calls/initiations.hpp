@@ -274,7 +274,7 @@ struct initiate_propose : initiation<Engine> {
         // (rule: only-decodable-commands)
         if (!codecs::decodes_again(command, buffer.out.view()))
             return complete(op, errc::command_not_decodable, write_result{});
-        engine->submit(buffer.out.view(), std::move(op), id);
+        engine->submit(buffer.out, std::move(op), id);
     }
 };
 

@@ -208,7 +208,7 @@ private:
             BOOST_CATCH_END
         }
         if (bad) return fail(c, std::move(bad));
-        c.id = c.node.write(entry_.view(), driver::write_operation{&c});
+        c.id = c.node.write(entry_, driver::write_operation{&c});
         if (entry_.size() > memory_share::free_bytes) entry_ = {};
     }
     void submit(call& c, read_message const& r) {

@@ -35,7 +35,7 @@ class engine_calls {
 
     static engine& of(void* e) { return *static_cast<engine*>(e); }
 
-    static std::uint64_t write(void* e, bytes_view entry, driver::write_operation op) {
+    static std::uint64_t write(void* e, writer& entry, driver::write_operation op) {
         auto const id = of(e).next_id();
         of(e).submit(entry, std::move(op), id);
         return id;

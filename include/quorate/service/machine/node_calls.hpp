@@ -7,6 +7,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <quorate/codecs/writer.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/error_category.hpp>
@@ -28,7 +29,7 @@ public:
     using change_callback = callback<error_code, driver::applied_entries>;
     /// Each takes the node's engine; make_calls.hpp has them.
     struct functions {
-        std::uint64_t (*write)(void*, bytes_view, driver::write_operation);
+        std::uint64_t (*write)(void*, writer&, driver::write_operation);
         std::uint64_t (*read)(void*, driver::read_operation, condition_pointer);
         void (*cancel)(void*, std::uint64_t);
         log_position (*seen)(void*);
@@ -44,8 +45,8 @@ public:
     /// Equal for the same node, and different for any two nodes that exist at the same time.
     void const* identity() const { return engine_.get(); }
 
-    /// These two return the id for `cancel`.
-    std::uint64_t write(bytes_view entry, driver::write_operation op) const {
+    /// These two return the id for `cancel`. `write` may leave the entry empty.
+    std::uint64_t write(writer& entry, driver::write_operation op) const {
         return table_->write(engine_.get(), entry, std::move(op));
     }
     std::uint64_t read(driver::read_operation op, condition_pointer state) const {

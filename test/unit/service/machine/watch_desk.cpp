@@ -53,8 +53,8 @@ struct scripted_node {
 
 scripted_node& of(void* self) { return *static_cast<scripted_node*>(self); }
 constexpr node_calls::functions functions{
-    [](void* n, quorate::bytes_view entry, driver::write_operation op) {
-        of(n).writes.emplace_back(quorate::decode_value<machine::command>(entry).value(),
+    [](void* n, quorate::writer& entry, driver::write_operation op) {
+        of(n).writes.emplace_back(quorate::decode_value<machine::command>(entry.view()).value(),
                                   std::move(op));
         return ++of(n).last_id;
     },
