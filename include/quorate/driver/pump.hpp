@@ -335,7 +335,9 @@ private:
         if constexpr (shares_links)
             network_.host().settle_entries([this](node_id id) {
                 auto const* const p = peer_of(id);
-                return p ? p->inflight.bytes() : 0;
+                // A spared member may have dropped entries, and is not asked about them.
+                bool const is_fed = p && p->mode == core::peer_mode::replicate && !p->is_spared;
+                return is_fed ? std::optional{p->inflight.bytes()} : std::nullopt;
             });
     }
     /// How many bytes of that load the link has room for.

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
+#include <optional>
 #include <quorate/hosting/link_distances.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/recent_sum.hpp>
@@ -44,8 +45,9 @@ public:
         auto& l = links_[to];
         auto const* const own = find_charge(a, to);
         // A large window must not make other groups wait for seconds on a slow link.
-        auto const window = std::max(left(group_bytes_, own ? own->bytes : 0),
-                                     left(group_bytes_min + l.delivered.value(), l.in_flight));
+        auto const window =
+            std::max(left(group_bytes_, own ? own->bytes : 0),
+                     left(group_bytes_min + l.delivered.value() * l.percent / 100, l.in_flight));
         if (window == 0) return 0;
         auto const room = std::min(window, left(link_bytes_max_, l.in_flight));
         if (room != 0 && l.waiting.empty()) return room;
@@ -66,17 +68,19 @@ public:
         else accounts_[a].push_back({to, bytes});
         links_[to].in_flight += bytes;
     }
-    /// Frees what the group no longer has in flight. `in_flight(node_id)` returns the rest.
+    /// Frees what the group no longer has in flight. `in_flight(node_id)` returns the rest, or none
+    /// if the group expects no acknowledgement.
     template <class F>
     void settle(account& a, F in_flight) {
         if (a == 0) return;
         for (charge& c : accounts_[a]) {
-            auto const freed = left(c.bytes, in_flight(c.to));
+            std::optional<std::uint64_t> const rest = in_flight(c.to);
+            auto const freed = left(c.bytes, rest.value_or(0));
             if (freed == 0) continue;
             auto& l = links_[c.to];
             c.bytes -= freed;
             l.in_flight -= freed;
-            l.delivered.add(freed);
+            if (rest) l.delivered.add(freed);
         }
         std::erase_if(accounts_[a], [](charge const& c) { return c.bytes == 0; });
         if (accounts_[a].empty()) unused_.push_back(std::exchange(a, 0));
@@ -109,8 +113,12 @@ public:
 
     /// Call it once in each heartbeat interval.
     void advance(instant now, duration heartbeat_interval, link_distances const& distances) {
-        for (auto& [id, l] : links_)
-            l.delivered.advance(now, heartbeat_interval + 2 * distances.to(id));
+        for (auto& [id, l] : links_) {
+            auto const distance = distances.to(id);
+            auto const span = std::max(heartbeat_interval, 3 * distance);
+            l.delivered.advance(now, span);
+            l.percent = static_cast<std::uint64_t>(100 * (3 * distance) / span);
+        }
     }
     /// The link has gone down or come up. Its queue is empty, and its groups will hear of that.
     void forget(node_id id) {
@@ -136,7 +144,8 @@ private:
     struct link_load {
         std::uint64_t in_flight = 0;  ///< the sum of all charges for this link
         recent_sum delivered;
-        std::vector<turn> turns;  ///< the groups that have waited longest
+        std::uint64_t percent = 0;  ///< the part of `delivered` that takes three round trips
+        std::vector<turn> turns;    ///< the groups that have waited longest
         std::deque<group_id> queue;
         std::set<group_id> waiting;  ///< those of `turns` and `queue`
     };

@@ -23,7 +23,7 @@ public:
     /// Adds this host's time to a pulse, and the receiver's last one plus the time that it waited.
     void stamp(node_id to, messages::heartbeat& pulse, instant now) const {
         pulse.session = {ticks(now)};
-        if (auto const at = links_.find(to); at != links_.end())
+        if (auto const at = links_.find(to); at != links_.end() && at->second.is_heard)
             pulse.commit = {ticks(now) + at->second.offset};
     }
     /// A distance falls at once, but rises only after several pulses without a backlog. Otherwise
@@ -31,6 +31,7 @@ public:
     void on_pulse(node_id from, messages::heartbeat const& pulse, instant now, bool has_backlog) {
         if (pulse.session.value == 0) return;  // an older host sends no time
         auto& l = links_[from];
+        l.is_heard = true;
         l.offset = pulse.session.value - ticks(now);
         duration const sample{static_cast<duration::rep>(ticks(now) - pulse.commit.value)};
         if (!pulse.commit || sample < duration{} || sample_max < sample) return;
@@ -41,12 +42,17 @@ public:
         l.distance = l.least;
         l.samples = 0;
     }
+    /// Keeps the distance for the next connection, because overload may have broken this one.
+    void on_link_changed(node_id id) {
+        if (auto const at = links_.find(id); at != links_.end()) at->second.is_heard = false;
+    }
     void forget(node_id id) { links_.erase(id); }
 
-    /// Zero if it is not known.
+    /// Zero if it is not known, or the link is down.
     duration to(node_id id) const {
         auto const at = links_.find(id);
-        bool const is_known = at != links_.end() && at->second.distance != duration::max();
+        bool const is_known =
+            at != links_.end() && at->second.is_heard && at->second.distance != duration::max();
         return is_known ? at->second.distance : duration{};
     }
     duration longest() const {
@@ -64,6 +70,7 @@ private:
         duration distance = duration::max();
         duration least{};  ///< of the last `samples`
         int samples = 0;
+        bool is_heard = false;  ///< on the current connection
     };
 
     static std::uint64_t ticks(instant t) {

@@ -272,7 +272,7 @@ public:
         set_awake(p, false);
         set_pending_writes(p, 0);
         set_exposed(p, false);
-        settle_entries(p, [](node_id) { return std::uint64_t{0}; });
+        settle_entries(p, [](node_id) { return std::nullopt; });
         pass_turn(p.sessions.group());
         ports_.erase(p.sessions.group().value);
     }
@@ -722,7 +722,7 @@ private:
             for (node_id const id : table_.take_changed()) {
                 turns_.on_link_changed(id);
                 bytes_.forget(id);
-                distances_.forget(id);
+                distances_.on_link_changed(id);
                 enqueue_where([id](port const& p) { return p.sessions.knows(id); });
             }
             if (listener_.on_change) listener_.on_change();
@@ -821,6 +821,7 @@ private:
             slow_hosts_.erase(id);
             full_disks_.erase(id);
             pulses_.erase(id);
+            distances_.forget(id);
             bytes_.forget(id);
             has_table_changed_ = true;
         }

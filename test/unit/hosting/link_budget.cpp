@@ -5,7 +5,9 @@
 #include <chrono>
 #include <cstdint>
 #include <deque>
+#include <optional>
 #include <quorate/hosting/link_budget.hpp>
+#include <utility>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(hosting_link_budget)
@@ -94,13 +96,13 @@ BOOST_FIXTURE_TEST_CASE(groups_that_no_longer_need_their_turns_pass_them_on, bus
     BOOST_TEST(groups[100].unsent == 0U);
 }
 
-BOOST_FIXTURE_TEST_CASE(one_group_queues_little_on_a_slow_link, busy_link) {
+BOOST_FIXTURE_TEST_CASE(one_group_queues_little_on_a_short_link, busy_link) {
     write(1, 1000 * mib);
     for (instant now{}; now < instant{30s}; now += 100ms) {
-        if (now.time_since_epoch() % 1s == 0s) deliver(mib);
+        deliver(3 * mib);
         budget.advance(now, 100ms, {});
     }
-    BOOST_TEST(peak <= 2 * mib);
+    BOOST_TEST(peak == mib);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_set_window_is_open_from_the_start, busy_link) {
@@ -115,6 +117,21 @@ BOOST_FIXTURE_TEST_CASE(a_new_connection_has_the_whole_budget, busy_link) {
     groups[1].in_flight = queued = 0;
     for (std::uint64_t g = 1; g <= 100; ++g) batch(g);
     BOOST_TEST(queued == 32 * mib);
+}
+
+BOOST_FIXTURE_TEST_CASE(only_acknowledgements_widen_the_window_of_a_long_link, busy_link) {
+    hosting::link_distances distances;
+    distances.on_pulse({2}, {{1}, 0, {900'000'000}}, instant{1s}, false);
+    write(1, mib);
+    budget.advance(instant{1s}, 100ms, distances);
+    deliver(mib);
+    write(1, 10 * mib);
+    BOOST_TEST(queued == 2 * mib);
+    budget.settle(groups[1].account, [](node_id) { return std::nullopt; });
+    BOOST_TEST(budget.take_room({1}, 0, {2}) == 2 * mib);
+    budget.advance(instant{1s}, 100ms, distances);
+    budget.advance(instant{2s}, 100ms, distances);
+    BOOST_TEST(budget.take_room({1}, 0, {2}) == mib);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

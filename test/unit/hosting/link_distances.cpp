@@ -39,6 +39,9 @@ BOOST_FIXTURE_TEST_CASE(a_distance_falls_at_once_and_rises_only_without_a_backlo
     BOOST_TEST(exchange(300ms, 100, true) == 2);
     BOOST_TEST(exchange(80ms) == 2);
     BOOST_TEST(exchange(90ms, 4) == 80);
+    first.on_link_changed({2});
+    BOOST_TEST(first.longest().count() == 0);
+    BOOST_TEST(exchange(300ms, 10, true) == 80);
     first.forget({2});
     BOOST_TEST(first.longest().count() == 0);
 }

@@ -61,6 +61,7 @@ public:
         if (repeated_before_ <= number) adapt(request_of(number), now, latency_max);
         request_of(number).is_early = true;
         for (; request_of(arrived_).is_early; ++arrived_) request_of(arrived_).is_early = false;
+        asked_ = std::max(asked_, arrived_);  // `again` may have set it before the early chunks
         return true;
     }
     /// Whether the next job writes this chunk. Chunks are written in their order, and a few at a

@@ -61,10 +61,16 @@ void add_host_limit_flags(flag_table& t, host_options<Policies>& o) {
     add_count_flag(t, "--max-awake-groups",
                    "while N groups are awake, requests that would wake another one are rejected",
                    o.awake_groups_max, 1);
-    t.add("--max-pending-writes", "N",
-          "while N writes are in flight, each group accepts only one batch at a time; default "
-          "1024. Unless this flag is given, writes that only wait for the network do not count",
-          bounded_into(o.pending_writes_max, 1, INT32_MAX));
+    auto const* const pending =
+        "while N writes are in flight, each group accepts only one batch at a time";
+    auto const* const automatic =
+        "; default 1024. Unless this flag is given, writes that only wait for the network do not "
+        "count";
+    if (o.pending_writes_max != 0)
+        add_count_flag(t, "--max-pending-writes", pending, o.pending_writes_max, 1);
+    else
+        t.add("--max-pending-writes", "N", std::string{pending} + automatic,
+              bounded_into(o.pending_writes_max, 1, INT32_MAX));
     add_count_flag(t, "--wakes-per-second",
                    "how many groups the host starts, or tells of a changed link, per second",
                    o.wakes_per_second, 100);

@@ -197,4 +197,16 @@ BOOST_AUTO_TEST_CASE(a_large_window_is_written_in_small_jobs) {
     BOOST_TEST(!w.next());
 }
 
+BOOST_AUTO_TEST_CASE(only_the_lost_chunk_of_a_large_window_is_repeated) {
+    chunk_window w{0, 10'000, 4, 256U << 10U};
+    auto const asked = after_growing(w);
+    for (auto const n : asked)
+        if (n != asked.front()) w.take(n);
+    w.again();
+    BOOST_TEST(all_next(w) == numbers{asked.front()});
+    w.take(asked.front());
+    w.written(asked.back() + 1);
+    BOOST_TEST((w.next() == asked.back() + 1));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
