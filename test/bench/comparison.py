@@ -39,19 +39,24 @@ class Comparison(Parts):
         parser.add_argument("--rounds", type=int, choices=range(1, 1000), default=7, metavar="N")
         parser.add_argument("--only", nargs="+", choices=parts, default=parts)
         self.given = parser.parse_args()
+        self.releases = {"quorate": self.given.bin}
+        if self.given.baseline:
+            self.releases["baseline"] = self.given.baseline
         self.leaders: dict[str, Callable[[], str]] = {}
 
     def main(self) -> NoReturn:
         self.run(self.given.only)
         sys.exit(3 if self.shortfalls else 0)
 
+    def judge(self, what: str, found: list[float], least: float) -> None:
+        self.report(f"{what}: {spread(found)}", statistics.median(found) >= least, str(least))
+
     @contextlib.contextmanager
     def clusters(self, program: str) -> Iterator[None]:
         """Runs three servers of each subject."""
         with Clusters(self.given.dir) as clusters:
-            self.leaders = {"quorate": clusters.of_quorate(self.given.bin / program)}
-            if self.given.baseline:
-                self.leaders["baseline"] = clusters.of_quorate(self.given.baseline / program)
+            self.leaders = {name: clusters.of_quorate(bin / program)
+                            for name, bin in self.releases.items()}
             if self.given.etcd:
                 self.leaders["etcd"] = clusters.of_etcd(self.given.etcd)
             else:

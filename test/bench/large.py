@@ -10,13 +10,9 @@ import concurrent.futures
 import contextlib
 import statistics
 import time
-from collections.abc import Callable, Sequence
-from typing import TypeVar
 
 from cluster import ADD, SERVE, Client, Cluster, Server, run, temporary_folder
-from comparison import Comparison
-
-Subject = TypeVar("Subject")
+from comparison import Comparison, ratios
 
 ROUND_SECONDS = 2
 PAUSE_RATIO_MIN = 20
@@ -40,6 +36,14 @@ def longest_write_ms(server: Server) -> float:
     return longest * 1000
 
 
+def medians(rounds: list[list[float]]) -> list[float]:
+    return [statistics.median(figure) for figure in zip(*rounds, strict=True)]
+
+
+def rate_of(*load: object) -> float:
+    return float(run(*load).split()[0])
+
+
 def usage(cluster: Cluster) -> tuple[float, float, float]:
     """The applied entries, and the CPU milliseconds and page faults of all servers."""
     return (cluster.settle().status()["applied"],
@@ -48,27 +52,18 @@ def usage(cluster: Cluster) -> tuple[float, float, float]:
 
 
 class Bench(Comparison):
-    def medians(self, subjects: Sequence[Subject],
-                measure: Callable[[Subject], Sequence[float]]) -> list[list[float]]:
-        """Measures the subjects in turns, and returns the figures of each."""
-        rounds = [[measure(subject) for subject in subjects] for _ in range(self.given.rounds)]
-        return [[statistics.median(figure) for figure in zip(*samples, strict=True)]
-                for samples in zip(*rounds, strict=True)]
-
-    def rate(self, kind: str, server: Server, width: int, length: float) -> float:
-        load = self.given.bin / "bench_service"
-        return float(run(load, kind, server.at, width, length).split()[0])
-
     def fill_and_save(self, program: str) -> list[float]:
         with Server(self.given.bin / program, program=SERVE,
                     folder=temporary_folder(self.given.dir)) as server:
-            rate = self.rate("fill", server.start_alone(), 1024, self.given.keys)
+            rate = rate_of(self.given.bin / "bench_service", "fill", server.start_alone().at, 1024,
+                           self.given.keys)
             figures = [longest_write_ms(server), rate, server.resident_bytes() / 2**20]
             server.wipe()
         return figures
 
     def state(self) -> None:
-        plain, cow = self.medians(["stock", "bench_cow_stock"], self.fill_and_save)
+        rounds = self.take_turns(["stock", "bench_cow_stock"], self.fill_and_save)
+        plain, cow = map(medians, rounds.values())
         for name, (pause, rate, mib) in ("std::map", plain), ("cow_map", cow):
             self.report(f"{name}, {self.given.keys:,} keys: the longest write during a snapshot "
                         f"takes {pause:.1f} ms; filled at {rate:,.0f} keys/s; {mib:.0f} MiB")
@@ -77,26 +72,29 @@ class Bench(Comparison):
                     plain[0] >= PAUSE_RATIO_MIN * cow[0], f"1/{PAUSE_RATIO_MIN} of the pause")
 
     def compare(self, kind: str, ratio_min: float) -> None:
-        def measure(cluster: Cluster) -> list[float]:
+        def measure(name: str) -> list[float]:
+            cluster, client = clusters[name], self.given.bin / "bench_service"
+            if name == "baseline":
+                client = self.given.baseline_client or client
             before = usage(cluster)
-            rate = self.rate(kind, cluster.leader(), 4, ROUND_SECONDS)
+            rate = rate_of(client, kind, cluster.leader().at, 4, ROUND_SECONDS)
             count, cpu, faults = (b - a for a, b in zip(before, usage(cluster), strict=True))
             return [rate, cpu / count, faults / count]
 
         with contextlib.ExitStack() as stack:
-            clusters = [
-                stack.enter_context(Cluster(bin / "stock", folder=temporary_folder(self.given.dir)))
-                for bin in (self.given.bin, self.given.baseline) if bin]
-            for cluster in clusters:  # fresh memory and fresh files are slower
-                measure(cluster.bootstrap())
-            figures = self.medians(clusters, measure)
-        for name, (rate, cpu, faults) in zip(("this build", "baseline"), figures, strict=False):
+            clusters = {name: stack.enter_context(Cluster(bin / "stock", parent=self.given.dir))
+                        for name, bin in self.releases.items()}
+            for name, cluster in clusters.items():
+                cluster.bootstrap()
+                measure(name)  # fresh memory and fresh files are slower
+            rounds = self.take_turns(clusters, measure)
+        for name, figures in rounds.items():
+            rate, cpu, faults = medians(figures)
             self.report(f"{name}, 4 in flight: {rate:.0f} commands/s; three servers take "
                         f"{cpu:.1f} ms of CPU and {faults:.0f} page faults for each")
         if self.given.baseline:
-            ratio = figures[0][0] / figures[1][0]
-            self.report(f"{kind}: {ratio:.2f} times the baseline", ratio >= ratio_min,
-                        str(ratio_min))
+            self.judge(f"{kind} of quorate / baseline",
+                       ratios(*([rate for rate, _, _ in r] for r in rounds.values())), ratio_min)
 
     def stream(self) -> None:
         self.compare("stream-large", STREAM_RATIO_MIN)
@@ -108,6 +106,9 @@ class Bench(Comparison):
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--keys", type=int, default=1_000_000, help="of the part state")
+    parser.add_argument("--baseline-client", metavar="FILE",
+                        help="bench_service, compiled with the baseline's headers; without it, the "
+                             "baseline's servers get the current client")
     Bench(parser, ["state", "stream", "http"]).main()
 
 

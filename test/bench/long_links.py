@@ -108,9 +108,6 @@ class Bench(Comparison):
             skip_all("delayed links, which need /dev/net/tun and network namespaces; run as root")
         if not self.given.etcd:
             skip("etcd: name its binary with --etcd")
-        self.releases = {"quorate": self.given.bin}
-        if self.given.baseline:
-            self.releases["baseline"] = self.given.baseline
         self.network = Network(len(REGIONS))
 
     @contextlib.contextmanager
@@ -135,9 +132,6 @@ class Bench(Comparison):
     def time_request(self, subjects: dict[str, Subject], request: str) -> Rounds:
         return self.compare(f"{request} in ms", subjects,
                             lambda name: milliseconds(subjects[name], request))
-
-    def judge(self, what: str, found: list[float], least: float) -> None:
-        self.report(f"{what}: {spread(found)}", statistics.median(found) >= least, str(least))
 
     def systems(self) -> None:
         """The limit is one round trip from the request's node to a commit quorum."""
