@@ -345,6 +345,8 @@ failure disk_log<Files>::sync(std::span<staged_record const> records) {
     if (failed_) return failed_;
     note_synced(records.empty());
     if (early_current_) return {};  // the next batch is held, and its sync does the rest
+    if constexpr (direct_files<Files>)
+        if (batch_bytes_max <= end_.at - begin) direct_.current().decline();
     direct_.prepare(writer_);
     // Clients wait for a sync with records. It removes a segment only if it has begun a new one.
     if (!records.empty() && stream_.segments().back().base < begin) return {};
@@ -376,10 +378,7 @@ bool disk_log<Files>::write_directly(std::span<staged_record const> records, int
     begin_batches(true);
     while (noted_ < records.size()) {
         codecs::match(records[noted_++], [&](auto const& r) { take(r); });
-        if (batch_bytes_max <= builder_.total()) {
-            batch.decline();
-            return false;
-        }
+        if (batch_bytes_max <= builder_.total()) return false;
     }
     pad_batch(writer_.offset());
     if (!batch.fits(writer_, builder_.total())) return false;

@@ -19,9 +19,9 @@ namespace {
 /// A log whose syncs are submitted, as a node does it.
 template <class Files = crash_files>
 struct submitting_log {
-    explicit submitting_log(bool direct_writes = true)
+    explicit submitting_log(bool direct_writes = true, std::uint64_t segment_bytes = 64U << 10U)
         : log{{.directory = "d",
-               .segment_bytes = 64U << 10U,
+               .segment_bytes = segment_bytes,
                .files = Files{disk},
                .direct_writes = direct_writes}} {
         BOOST_REQUIRE(!log.open(wal_test::make_it).second);
@@ -182,6 +182,19 @@ BOOST_AUTO_TEST_CASE(a_file_system_that_always_refuses_is_asked_more_and_more_ra
     BOOST_TEST(refusing_files::prepared > 5);
     BOOST_TEST(refusing_files::prepared < 15);
     BOOST_TEST(l.durable_last() == 200U);
+}
+
+// Preparing a direct write evicts the file from the cache, which the next large batch needs.
+BOOST_AUTO_TEST_CASE(large_batches_in_a_reused_segment_prepare_no_direct_write) {
+    submitting_log<refusing_files> l{true, 4U << 20U};
+    refusing_files::prepared = 0;
+    for (int i = 0; i < 16; ++i) {
+        if (1 < l.last) l.log.compact_to(make_base({{1}, {l.last - 1}}));
+        BOOST_TEST(!l.write(1U << 20U));
+    }
+    BOOST_TEST(refusing_files::prepared == 0);
+    for (int i = 0; i < 3; ++i) l.write();
+    BOOST_TEST(refusing_files::prepared > 0);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
