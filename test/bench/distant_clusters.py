@@ -57,14 +57,16 @@ class Etcd(Cluster):
     def start_in(self, network: Network) -> None:
         network.place(self)
         self.add_flags("--initial-cluster", ",".join(f"n{s.id}=http://{s.peer}" for s in self))
-        self.bootstrap()
-        first = self.status(self[1])["header"]["member_id"]
+        self.bootstrap().lead(self[1])
+
+    def lead(self, server: Server) -> None:
+        id = self.status(server)["header"]["member_id"]
 
         def leads() -> bool:
-            for server in self:  # only the leader accepts it
-                server.ask("/v3/maintenance/transfer-leadership", {"targetID": first})
-            return all(self.status(server).get("leader") == first for server in self)
-        until("server 1 of etcd leads", leads)
+            for each in self.running():  # only the leader accepts it
+                each.ask("/v3/maintenance/transfer-leadership", {"targetID": id})
+            return all(self.status(each).get("leader") == id for each in self.running())
+        until(f"{server} of etcd leads", leads)
 
     def write(self, client: Client, key: str = "nail", size: int = 0) -> None:
         post(client, "/v3/kv/put", {"key": encoded(key), "value": encoded("x" * size)})
@@ -76,5 +78,7 @@ class Etcd(Cluster):
         return int(self.status(server).get("raftAppliedIndex", 0))
 
     def compact(self, client: Client) -> None:
+        self[1].kill()  # after sending a snapshot, it would keep its log for 30 s
+        self.lead(self[1].start().await_ready())
         for _ in range(2 * self.COMPACTION_INTERVAL):
             self.write(client)

@@ -67,7 +67,8 @@ def snapshot_rate(c: Subject, network: Network) -> float:
     until("the snapshot is loaded", lambda: c.applied(c[3]) >= goal)
     c[3].kill()
     sent = network.bytes_delivered(1, 3) - before
-    assert sent < 1.1 * size, f"{sent} bytes were sent for a state of {size}"
+    if isinstance(c, Stock):  # etcd also sends the free pages of its database
+        assert sent < 1.1 * size, f"{sent} bytes were sent for a state of {size}"
     return 0.8 * size / (ended - began) / 1e6
 
 
