@@ -189,7 +189,7 @@ BOOST_AUTO_TEST_CASE(large_batches_in_a_reused_segment_prepare_no_direct_write) 
     submitting_log<refusing_files> l{true, 4U << 20U};
     refusing_files::prepared = 0;
     for (int i = 0; i < 16; ++i) {
-        if (3 < l.last) l.log.compact_to(make_base({{1}, {l.last - 1}}));
+        if (i == 7) l.log.compact_to(make_base({{1}, {l.last - 1}}));
         BOOST_TEST(!l.write(1U << 20U));
     }
     BOOST_TEST(refusing_files::prepared == 0);
