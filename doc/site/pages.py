@@ -70,10 +70,11 @@ class Book:
 
 
 def navigation():
-    """The rows of the README's table of pages, as Sphinx wants them."""
-    text = (ROOT / "README.md").read_text()
-    for caption, row in re.findall(r"(?m)^\| ([^|]+) \| (\[.*\]\(doc/.*) \|$", text):
-        pages = re.findall(r"\[([^\]]*)\]\((?:doc/)?([^)\s]*?)(?:\.md)?\)", row)
+    """The manual's index and the rows of its tables, as Sphinx wants them."""
+    yield "\n```{toctree}\n:hidden:\n\nReading paths <README>\n```\n"
+    text = (ROOT / "doc/README.md").read_text()
+    for caption, row in re.findall(r"(?m)^\| ([^|]+) \| (\[.*) \|$", text):
+        pages = re.findall(r"\[([^\]]*)\]\(([^)\s]*)\.md\)", row)
         lines = (f"{title} <{place}>" for title, place in pages)
         yield f"\n```{{toctree}}\n:hidden:\n:caption: {caption}\n\n" + "\n".join(lines) + "\n```\n"
 

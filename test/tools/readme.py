@@ -6,9 +6,9 @@
 Every block of C++ or Python follows a line <!-- from PATH --> and is part of that file, which CI
 builds: its pieces, divided by lines that hold only `// ...`, are whole lines of it, in this order.
 A piece may be indented differently, because a block in a list is. Every link to a file of the
-repository leads to one, and to a heading that it has. The README's tables have each page once, and
-each of its other blocks follows a line <!-- run by PATH --> that names its test. doc/examples.md
-lists each example."""
+repository leads to one, and to a heading that it has. The tables of doc/README.md have each page
+once. Each other block of the README follows a line <!-- run by PATH --> that names its test.
+doc/examples.md lists each example."""
 import pathlib
 import re
 import sys
@@ -17,6 +17,7 @@ from collections.abc import Iterator
 
 from repository import ROOT, files_matching, find, pages, report
 
+INDEX = "doc/README.md"
 PROGRAM = (r"^(?: *<!-- from (?P<source>\S+) -->\n+)?"
            r" *```(?:cpp|python)\n(?P<code>(?:.*\n)*?) *```$")
 FENCED = re.compile(r"(?m)(?:<!-- run by (?P<test>\S+) -->\n)?"
@@ -80,11 +81,15 @@ def is_run_by(test: str | None, commands: str) -> bool:
     return "README.md" in script
 
 
-def check_readme(text: str) -> Iterator[str]:
+def check_index(text: str) -> Iterator[str]:
     tables = "\n".join(re.findall(r"(?m)^\|.*$", text))
     for page in pages():
-        if page != "README.md" and (count := tables.count(f"]({page})")) != 1:
-            yield f"README.md: its tables have {page} {count} times, and not once"
+        count = tables.count(f"]({page.removeprefix('doc/')})")
+        if page not in ("README.md", INDEX) and count != 1:
+            yield f"{INDEX}: its tables have {page} {count} times, and not once"
+
+
+def check_readme(text: str) -> Iterator[str]:
     for block in FENCED.finditer(text):
         if not (block["language"] in ("cpp", "python") or is_run_by(block["test"], block["code"])):
             yield f"README.md: no test runs this block:\n{block['code']}"
@@ -98,7 +103,8 @@ def check_examples(text: str) -> Iterator[str]:
 
 def main() -> int:
     texts = pages()
-    problems = [*check_readme(texts["README.md"]), *check_examples(texts["doc/examples.md"])]
+    problems = [*check_readme(texts["README.md"]), *check_index(texts[INDEX]),
+                *check_examples(texts["doc/examples.md"])]
     for page, text in texts.items():
         problems += [*check_blocks(page, text), *check_links(page, text)]
     count = sum(len(re.findall(PROGRAM, text, re.M)) for text in texts.values())
