@@ -64,8 +64,8 @@ class Book:
         parts = CODE.split(origin.read_text())
         parts[::2] = (LINK.sub(turn_link, part) for part in parts[::2])
         text = "".join(parts)
-        if page == "glossary.md":
-            text = WORD.sub(r"\n## \g<word>\n\n", text)
+        if page == "concepts.md":
+            text = WORD.sub(r"\n### \g<word>\n\n", text)
         return FROM.sub(name_source, text)
 
 

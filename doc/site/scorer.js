@@ -9,9 +9,9 @@ const asked = (new URLSearchParams(window.location.search).get("q") || "").trim(
 var Scorer = {
     score: ([page, title, part, , score]) => {
         const isLookedUp = /^(reference|formats|contributing)\//.test(page);
-        if (part) return score + (page === "glossary" ? 300 : isLookedUp ? 50 : 100);
+        if (part) return score + (page === "concepts" ? 300 : isLookedUp ? 50 : 100);
         if (title.toLowerCase().includes(asked)) return score + (isLookedUp ? 100 : 200);
-        return isLookedUp ? 1 : page === "glossary" ? 2 : score;
+        return isLookedUp ? 1 : score;
     },
     title: 15,
     partialTitle: 7,
