@@ -2,7 +2,7 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Overwrites the state of one shard_server again and again, and compares the peak of its disk space
-with the formula in doc/options.md."""
+with the formula in doc/groups_sizing.md."""
 import argparse
 
 from cluster import Load, expect
