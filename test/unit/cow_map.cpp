@@ -233,7 +233,8 @@ BOOST_AUTO_TEST_CASE(the_key_may_be_a_part_of_a_value_that_is_moved) {
     cow_map<std::string, std::pair<std::string, int>> map;
     std::pair<std::string, int> user{"ada", 1};
     auto const& name = user.first;
-    BOOST_TEST(map.insert_or_assign(name, std::move(user)).first->first == "ada");
+    auto const inserted = map.insert_or_assign(name, std::move(user)).first;
+    BOOST_TEST(inserted->first == "ada");
 }
 
 BOOST_AUTO_TEST_CASE(new_elements_and_a_cleared_map_are_not_copied) {

@@ -39,8 +39,9 @@ BOOST_AUTO_TEST_CASE(another_thread_saves_and_drops_a_cow_map_while_commands_cha
     quorate::adapted<folders<std::map>> model;
     for (int round = 0; round < 30; ++round) {
         auto const expected = saved_bytes(model);
-        auto saved = std::async(
-            std::launch::async, [](auto state) { return saved_bytes(state); }, machine.freeze());
+        // NOLINTNEXTLINE(performance-unnecessary-value-param): that thread must destroy the state
+        auto const save = [](auto state) { return saved_bytes(state); };
+        auto saved = std::async(std::launch::async, save, machine.freeze());
         do {
             for (int i = 0; i < 500; ++i) {
                 auto const dice = random();

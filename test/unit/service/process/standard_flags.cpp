@@ -117,7 +117,7 @@ BOOST_AUTO_TEST_CASE(the_times_of_elections_fit_together) {
                       "--disk-reserve=2G"}) == "");
     BOOST_TEST((o.heartbeat == 1000 && o.election_timeout == 30'000 && o.snapshot_log == 1024 &&
                 o.disk_reserve == 2048));
-    BOOST_TEST((error({"--snapshot-rate=5M"}) == "" && o.snapshot_rate == 5U << 20U));
+    BOOST_TEST((error({"--snapshot-rate=5M"}).empty() && o.snapshot_rate == 5U << 20U));
     BOOST_TEST(error({"--snapshot-rate=5"}).starts_with("--snapshot-rate"));
 }
 
