@@ -7,7 +7,7 @@ from latency_picture import text
 
 Points = dict[str, dict[Any, dict[str, Any]]]  # by quorum system and request
 
-LEFT, WIDTH, GAP, TOP, ROW = 200, 180, 18, 74, 32
+LEFT, WIDTH, GAP, TOP, ROW = 212, 180, 14, 74, 32
 LABEL = 54  # the room for a figure after the longest bar
 COLORS = {"quorate": "#0072b2", "etcd": "#d55e00"}
 

@@ -34,7 +34,8 @@ struct wal_options {
     /// that exceeds 1 MiB, extends a file or starts one, or follows a sync of 10 ms or more.
     bool direct_writes = true;
     /// Starts direct writes on the node's own thread instead of a worker thread of the kernel. That
-    /// is faster and equally durable, but a frozen or stalled file system may then block the node.
+    /// can be faster and is equally durable, but a frozen or stalled file system may then block
+    /// the node.
     bool inline_writes = false;
 };
 

@@ -269,7 +269,7 @@ inline constexpr char const* port_tls_help =
           "writes the log through the page cache, and syncs it on a separate thread",
           assign_to(o.direct_writes, false));
     t.add("--inline-writes", "",
-          "starts direct writes on the server's own thread. That is faster, but a stalled file "
+          "starts direct writes on the server's own thread. That can be faster, but a stalled file "
           "system may then block the whole server",
           assign_to(o.inline_writes, true));
     t.group(flag_headings::monitoring);
