@@ -2,6 +2,7 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """What the benchmarks share that run a service beside an earlier release and etcd."""
 import argparse
+import base64
 import contextlib
 import pathlib
 import statistics
@@ -10,11 +11,21 @@ import tempfile
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NoReturn, TypeVar
 
-from cluster import skip
+from cluster import Client, Json, skip
 from groups import Parts
 from service import Clusters
 
 T = TypeVar("T")
+
+
+def post(client: Client, path: str, body: object) -> Json:
+    status, answer = client.send(path, body).receive()
+    assert status == 200, f"{path}: status {status}: {answer}"
+    return answer
+
+
+def encoded(text: str) -> str:
+    return base64.b64encode(text.encode()).decode()
 
 
 def spread(values: Sequence[float], digits: int = 2) -> str:

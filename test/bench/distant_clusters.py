@@ -1,21 +1,11 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Clusters of stock and of etcd with one interface, for long_links.py. Server 1 leads."""
-import base64
 import pathlib
 
 from cluster import ADD, LEFT, Client, Cluster, Json, Network, Server, until
+from comparison import encoded, post
 from service import ETCD
-
-
-def post(client: Client, path: str, body: object) -> Json:
-    status, answer = client.send(path, body).receive()
-    assert status == 200, f"{path}: status {status}: {answer}"
-    return answer
-
-
-def encoded(text: str) -> str:
-    return base64.b64encode(text.encode()).decode()
 
 
 class Stock(Cluster):

@@ -16,13 +16,12 @@ import signal
 import statistics
 import time
 import uuid
-from base64 import b64encode
 from collections.abc import Callable, Iterator, Sequence
 from multiprocessing.process import BaseProcess
 from typing import Any
 
 from cluster import PATIENCE, Client, released_tree, until
-from comparison import Comparison, ratios, spread
+from comparison import Comparison, encoded, post, ratios, spread
 from lock import Lock
 
 SHORT_LEASE = 2  # seconds; the least that etcd grants with its default timeouts
@@ -41,9 +40,7 @@ class Connection:
         self.server = Client(address)
 
     def post(self, path: str, **fields: object) -> Any:  # noqa: ANN401
-        status, answer = self.server.send(path, fields).receive()
-        assert status == 200, f"{path}: status {status}: {answer}"
-        return answer
+        return post(self.server, path, fields)
 
 
 class EtcdLock(Connection):
@@ -53,7 +50,7 @@ class EtcdLock(Connection):
         super().__init__(address)
         granted = self.post("/v3/lease/grant", TTL=lease)
         assert int(granted["TTL"]) == lease, f"etcd has granted {granted['TTL']} s, not {lease} s"
-        self.name, self.lease, self.key = b64encode(name.encode()).decode(), granted["ID"], ""
+        self.name, self.lease, self.key = encoded(name), granted["ID"], ""
 
     def acquire(self) -> None:
         self.key = self.post("/v3/lock/lock", name=self.name, lease=self.lease)["key"]

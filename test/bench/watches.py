@@ -22,10 +22,9 @@ import socket
 import statistics
 import sys
 import time
-from base64 import b64encode
 
 from cluster import ADD, LEFT, PATIENCE, Client, Json, Server, ask, endpoint, until
-from comparison import Comparison, ratios, spread
+from comparison import Comparison, encoded, ratios, spread
 from lock_services import running
 
 LATENCY_RATIO_MAX = 1.3
@@ -38,7 +37,7 @@ LOADED_WATCHES = 2000
 
 def write_of(subject: str, key: str) -> tuple[str, Json]:
     if subject == "etcd":
-        return "/v3/kv/put", {"key": b64encode(key.encode()).decode(), "value": "AA=="}
+        return "/v3/kv/put", {"key": encoded(key), "value": "AA=="}
     return ADD[0], {"article": key, "count": 1}
 
 
@@ -49,7 +48,7 @@ class Watch(Client):
         super().__init__(at)
         self.query, self.stream = {"article": key}, None
         if subject == "etcd":
-            self.send("/v3/watch", {"create_request": {"key": b64encode(key.encode()).decode()}})
+            self.send("/v3/watch", {"create_request": {"key": encoded(key)}})
             self.stream = self.connection.getresponse()
             assert json.loads(self.stream.readline())["result"]["created"]
         else:
