@@ -12,7 +12,7 @@
 
 /// The primary and at least one of the two others decide.
 struct primary_plus_one {
-    static constexpr std::string_view name = "primary_plus_one";  // stable: it stands in the log
+    static constexpr std::string_view name = "primary_plus_one";  // stable: the log stores it
     std::array<quorate::node_id, 3> nodes{};                      // the primary first: slot 0
 
     constexpr std::span<quorate::node_id const> members() const { return nodes; }
