@@ -11,108 +11,140 @@ namespace quorate::inline v1 {
 /// What can go wrong, as facts from the caller's side. `error_category.hpp` has the messages and
 /// `make_error_code`. This header does without Boost.System, so that the core can name a reason and
 /// stays cheap to include.
+///
+/// Peers send these numbers, so new values go last. doc/errors.md is generated from the comments.
 enum class errc : std::uint8_t {
     ok = 0,
-
-    // A write or read was certainly not executed: try again, perhaps elsewhere.
-    no_leader,              ///< no leader is known here; try again after an election
-    not_leader,             ///< this node does not lead, and the request may not be forwarded again
-    queue_full,             ///< a bound in entries or bytes is reached; slow down
-    transfer_in_progress,   ///< the leader is handing over; try again in an election timeout
-    command_too_large,      ///< the encoded command exceeds `entry_bytes_max`
-    command_not_decodable,  ///< these bytes are no command of this machine
-    command_refused,        ///< the machine says that this command is not admissible
-    not_running,            ///< the node was not started, or has stopped
-    /// The caller cancelled it: a write or change before it was appended, anything else before its
-    /// end.
+    /// No leader is known. Wait for `until::leader_known`, or use another node if
+    /// `status().removed` is true.
+    no_leader,
+    /// The operation needs the leader, which `status().leader` names. A witness also rejects every
+    /// write, read, watch and backup with this error.
+    not_leader,
+    /// A limit is reached, a host is overloaded, a group's log awaits compaction, or a follower
+    /// with a full disk lacks the entries for a read. Retry with fewer operations in flight, or at
+    /// another node (doc/options.md).
+    queue_full,
+    /// Leadership is being transferred, perhaps because the leader's disk is full. Retry after an
+    /// election timeout.
+    transfer_in_progress,
+    /// The command exceeds `entry_bytes_max`.
+    command_too_large,
+    /// The command does not decode. Correct its value, or upgrade the node that does not know the
+    /// command or one of its fields. If a start fails with this error, run the program that wrote
+    /// the log.
+    command_not_decodable,
+    /// The state machine's `admissible` rejected the command. `message_of` returns its reason, if
+    /// it gave one.
+    command_refused,
+    /// The node has not started, or has stopped for the reason in `status().failure`.
+    not_running,
+    /// The caller canceled the operation. A write or membership change was not appended.
     cancelled,
-    leadership_lost,  ///< a read or transfer ended because the leader changed
-    /// The target did not take over in time, or lacks too much of the log; the leader goes on.
+    /// The leader changed during a read or transfer. Retry.
+    leadership_lost,
+    /// The intended leader lags or did not take over in time. Check its progress with
+    /// `async_membership`, then retry.
     transfer_failed,
-    unknown_node,    ///< that node is not a voter of the configuration
-    node_not_found,  ///< no node answers with that id at its address
-    /// The leader is new and has committed nothing yet, so it must not change the membership; try
-    /// again in a moment.
+    /// The named node is not a voter, or is a witness and so cannot lead.
+    unknown_node,
+    /// The new member does not answer. Start it with `async_join`, and check its address and
+    /// firewall.
+    node_not_found,
+    /// The leader has committed nothing yet, or too many voters are repairing their logs. Retry
+    /// later.
     leader_not_ready,
-    /// The membership is not the one from which the change was made; look again.
+    /// Another change came first. Read the membership again.
     membership_changed,
-    change_in_progress,  ///< another change of the membership is not finished
-    /// A new voter did not get hold of the log; the voters are those of before.
+    /// Another change has not finished.
+    change_in_progress,
+    /// A new voter did not catch up in time, so the voters are unchanged. Check that it is
+    /// reachable.
     catch_up_failed,
-    already_running,  ///< the node was started before
-
-    // A write that may or may not take effect: only reading tells.
-    outcome_unknown,  ///< appended or sent, but this node cannot tell whether it will commit
-
-    // The store.
-    store_locked,     ///< another process holds the data directory
-    store_not_found,  ///< there is no store to open
-    store_corrupt,    ///< synced data is damaged
-    store_foreign,    ///< the store belongs to another node or cluster
-    store_version,    ///< the store was written by an unknown format version
-    store_io,         ///< the operating system refused a file operation
-    store_full,       ///< a disk is full, or has only its reserve left
-
-    // The peers.
-    address_in_use,   ///< the listening port is taken
-    address_invalid,  ///< an address does not resolve or parse
-    frame_corrupt,    ///< bytes on a connection are no frame of this protocol
-    frame_too_large,  ///< a length exceeds the bound
-    wrong_cluster,    ///< the peer belongs to another cluster
-    wrong_identity,   ///< the peer is not the node that was expected
-    wrong_policies,   ///< a peer or a directory has another term policy or codec
-    wrong_version,    ///< no protocol version in common
-    wrong_quorum,     ///< the peer cannot decode this cluster's quorum system
-    wrong_group,      ///< the frame is for another group
-
-    // Options and data.
-    option_invalid,         ///< an option is out of its bounds
-    configuration_invalid,  ///< a configuration breaks a law or does not decode
-    machine_failed,         ///< the user's state machine threw
-    /// A committed entry was contradicted. This node's data is not to be trusted, and the node
-    /// stopped.
+    /// A `node` or `host` can start only once.
+    already_running,
+    /// The write or membership change may or may not take effect. To check a change, read the
+    /// membership.
+    outcome_unknown,
+    /// Another process is using the directory.
+    store_locked,
+    /// The directory holds no data. A new node must bootstrap or join.
+    store_not_found,
+    /// Synced data is damaged, and no other node can supply it (doc/repair.md).
+    store_corrupt,
+    /// The directory belongs to another node, host or cluster, or a witness's directory was used as
+    /// a server's, or the reverse.
+    store_foreign,
+    /// A newer program wrote the directory or snapshot. Run that program.
+    store_version,
+    /// A file operation failed. Check the disk and permissions, then restart.
+    store_io,
+    /// Too few members have room on their disks for a quorum, or this node could not write its log.
+    /// Free space, and restart a node that has stopped (doc/repair.md).
+    store_full,
+    /// The port is taken.
+    address_in_use,
+    /// The address does not parse or resolve. Write `host:port`, with IPv6 hosts in brackets.
+    address_invalid,
+    /// The other side speaks a different protocol.
+    frame_corrupt,
+    /// Like `frame_corrupt`, but a length exceeds its bound.
+    frame_too_large,
+    /// A peer or a read's position belongs to another cluster. Check the peer's address, directory
+    /// and host `name`, or read without a position.
+    wrong_cluster,
+    /// Another node answers at that address.
+    wrong_identity,
+    /// The peer uses another term policy, command type or result type, or the directory holds other
+    /// command types (doc/type_checks.md).
+    wrong_policies,
+    /// The nodes share no protocol version, or one is too old for witnesses. Upgrade the older
+    /// node.
+    wrong_version,
+    /// The peer cannot decode this quorum system. Upgrade the peer first.
+    wrong_quorum,
+    /// Another group answers at that address, or a host lacks or declines the group.
+    wrong_group,
+    /// The named option is out of range.
+    option_invalid,
+    /// The members or the quorum system are invalid, or do not decode. The message explains why.
+    configuration_invalid,
+    /// `apply` or a query threw an exception, or an upgrade could not reset new fields
+    /// (doc/repair.md).
+    machine_failed,
+    /// A committed entry was contradicted, so some node has lost data. Stop this node, keep its
+    /// directory, and replace the node.
     log_conflict,
-
-    /// The store, too: the system has no file descriptor or memory left for a file operation.
-    /// Nothing was done, so it may be tried again. It stands last because peers send the numbers of
-    /// those above.
+    /// File descriptors or memory ran out. The node waits and retries; raise `ulimit -n`.
     store_shortage,
-
-    /// This node runs, and has heard of no configuration yet: try again in a moment.
+    /// The node does not know the members yet. Retry shortly.
     no_configuration,
-
-    /// A certificate or a key cannot be used: this node's own, or that of a peer.
+    /// The named certificate or key is unusable (doc/tls_howto.md).
     certificate_invalid,
-
-    /// A write was certainly not executed: its command has an alternative that the cluster may not
-    /// use yet, since a node may not know it (`wanted_membership::level`).
+    /// The cluster does not yet allow this command, or a field that the command or query sets.
+    /// Raise the level (doc/upgrading.md).
     level_too_low,
-
-    /// A read waits for an entry that no leader has: its position is made up, or its write was
-    /// never acknowledged.
+    /// No leader has the requested entry. Read without a position.
     position_unknown,
-
-    /// A write was certainly not executed: another one of its session is under way.
+    /// The session already has a write in flight.
     session_busy,
-
-    /// The log does not hold what follows a position: it was cut, or belongs to another cluster.
+    /// The position given to `async_changes` is compacted, unknown or from another cluster. Copy
+    /// the state (doc/applications.md).
     log_cut,
-
-    /// No lease says until when a node leads alone: the quorum system holds none, or the quorum
-    /// takes longer than the lease.
+    /// The quorum system has no lease, or a commit takes longer than the lease.
     no_lease,
-
-    // A request to a service was refused before it reached the node.
-    request_invalid,    ///< it is malformed or incomplete, or names no route
-    request_too_large,  ///< its head or its body exceeds the limit
-    not_authenticated,  ///< it has no credentials, or unknown ones
-    access_denied,      ///< the caller lacks the right, or the request comes from a web page
-
-    /// The deadline of a client's call has passed. A write was certainly not executed.
+    /// The request is malformed, or names no route.
+    request_invalid,
+    /// The request's headers or body exceed a limit.
+    request_too_large,
+    /// The request has no valid credentials.
+    not_authenticated,
+    /// The request needs another right, or comes from a web page.
+    access_denied,
+    /// A client's call missed its deadline. A write with this error was not executed.
     timed_out,
-
-    /// A host has reached `groups_max` or `live_bytes_max`, or its disk is nearly full. A write was
-    /// certainly not executed.
+    /// A host has reached a limit, or too few hosts have room on their disks. Move or destroy
+    /// groups, free space, or raise the limit (doc/groups_sizing.md).
     host_full,
 };
 

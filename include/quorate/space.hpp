@@ -13,7 +13,7 @@ struct disk_space {
     std::uint64_t capacity = 0;
 };
 
-/// How little space is left on a disk, in ascending order. doc/options.md has the thresholds.
+/// How little space is left on a disk, in ascending order. doc/repair.md has the thresholds.
 enum class disk_level : std::uint8_t {
     ample,      ///< also if the space is unknown
     tight,      ///< logs are compacted early

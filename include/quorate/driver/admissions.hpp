@@ -72,7 +72,7 @@ public:
             if (a != answers_.end() && a->second.has_cluster)
                 return "waits for the leader's autopilot to admit it; if this lasts, run "
                        "`quoratectl autopilot` at a member, or recover a lost quorum "
-                       "(doc/membership_howto.md)";
+                       "(doc/backup_howto.md)";
             if (a != answers_.end() && a->second.is_restored)
                 return codecs::concat({"waits for node ", m.id.value,
                                        ", which has restored data; if this lasts, see its log"});

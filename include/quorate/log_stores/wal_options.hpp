@@ -32,6 +32,17 @@ struct wal_options {
     /// cache. If the node has an executor for the disk, none of its threads waits for it. False:
     /// each batch is written through the cache and synced. In any case, that happens to a batch
     /// that exceeds 1 MiB, extends a file or starts one, or follows a sync of 10 ms or more.
+    ///
+    /// Once batches reach 64 KiB, the store keeps a buffer of 2 MiB, and asks for a huge page. With
+    /// an executor for the disk, if even the fastest syncs take 0.5 ms, a batch of four or more
+    /// memory pages (usually 16 KiB) starts while the previous one is in flight. That takes a
+    /// second buffer and descriptor, and padding to whole pages adds at most about a quarter to the
+    /// log. A host's shared log does not overlap its writes. If the system keeps refusing direct
+    /// writes, the store tries again after 1,024 syncs.
+    ///
+    /// If a process is killed during or shortly after a direct write, its directory stays locked
+    /// until the kernel has cleaned up, usually for some milliseconds. A restarting node therefore
+    /// waits up to five seconds for the lock.
     bool direct_writes = true;
     /// Starts direct writes on the node's own thread instead of a worker thread of the kernel. That
     /// can be faster and is equally durable, but a frozen or stalled file system may then block

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-/// The form of the addresses that a node announces to its peers (doc/addresses.md). Pure.
+/// The form of the addresses that a node announces to its peers (doc/autopilot.md). Pure.
 namespace quorate::inline v1::announcements {
 
 /// Whether this is "host:port" or ":port" in at most 255 bytes of printable ASCII, with a port that

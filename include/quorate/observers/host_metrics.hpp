@@ -48,7 +48,8 @@ inline void put_host(exposition& out, host_status const& now) {
               "Number of replicas that failed to save or receive their last snapshot.",
               now.snapshots_failing);
     out.gauge("quorate_host_state_differences",
-              "Number of times that leaders on this host found members with different states.",
+              "Number of times that leaders on this host found members with different states. It "
+              "falls when such a replica stops.",
               now.state_differences);
     out.gauge("quorate_host_witness", "1 if all replicas of this host are witnesses.", now.witness);
     out.gauge("quorate_host_groups_exposed",

@@ -154,7 +154,8 @@ inline void put_certificate(exposition& out, certificate_status const& own) {
 /// like a cluster without a margin.
 inline void put_autopilot_servers(exposition& out, autopilot_status const& pilot) {
     out.gauge("quorate_autopilot_failures_survived",
-              "Number of working voters that may fail now, whichever they are.",
+              "Number of working voters that may fail now, whichever they are. With more than 12 "
+              "voters, it counts to 2 at most.",
               pilot.failures_survived);
     out.gauge("quorate_autopilot_disk_losses_survived",
               "Number of voters that may lose their disks now without losing acknowledged writes.",
@@ -188,11 +189,13 @@ inline void put_autopilot(exposition& out, autopilot_status const& pilot, bool l
     for (auto const s : {standby, idle, waiting, changing, paused, blocked})
         out.sample(s == (is_outdated ? standby : pilot.state), {{"state", to_string(s)}});
     out.gauge("quorate_autopilot_needs_operator",
-              "1 if the node leads, and its autopilot cannot replace a dead voter.",
+              "1 if the node leads, and its autopilot does not replace a dead voter or fill a "
+              "vacant vote.",
               leads && pilot.needs_operator);
     if (leads && !pilot.servers.empty()) put_autopilot_servers(out, pilot);
     out.begin("counter", "quorate_autopilot_changes_total",
-              "Number of membership changes that this node's autopilot made or failed to make.");
+              "Number of membership changes that this node's autopilot made or failed to make, "
+              "unless an operator or an election interrupted them.");
     for (std::size_t i = 0; i < autopilot_action_count; ++i) {
         auto const* const action = to_string(static_cast<autopilot_action>(i));
         out.sample(pilot.changes_made[i], {{"action", action}, {"result", "done"}});
@@ -222,7 +225,9 @@ inline void put_node(exposition& out, node_status const& now) {
     for (auto const r : {role::follower, role::pre_candidate, role::candidate, role::leader})
         out.sample(now.state == run_state::running && r == now.role, {{"role", to_string(r)}});
     out.gauge("quorate_witness", "1 if the node is a witness.", now.witness);
-    out.gauge("quorate_exposed", "1 if the node leads, and relies on a witness for its writes.",
+    out.gauge("quorate_exposed",
+              "1 if the node leads, and relies on a witness for its writes, as it briefly does "
+              "after each election.",
               now.exposed);
     out.gauge("quorate_failed", "1 if the node stopped because of an error.", bool{now.failure});
     out.gauge("quorate_removed", "1 if the node was removed from its cluster.", now.removed);
@@ -279,7 +284,8 @@ inline void put_cluster_counts(exposition& out, metrics::numbers const& n) {
     out.counter("quorate_elections_won_total", "Elections that this node won.",
                 n.elections_won.value());
     out.begin("counter", "quorate_leader_losses_total",
-              "Number of times the node lost its leader or stepped down.");
+              "Number of times the node lost its leader or stepped down. A leader that dies or "
+              "hands over counts as silent.");
     using enum events::leader_loss;
     for (auto const& [why, name] :
          {std::pair{silent, "silent"}, std::pair{newer_term, "newer_term"},
@@ -299,13 +305,15 @@ inline void put_cluster_counts(exposition& out, metrics::numbers const& n) {
                 n.peers_met.value());
     out.counter("quorate_peers_lost_total", "Peer connections that were lost.",
                 n.peers_lost.value());
-    out.counter("quorate_peers_refused_total", "Peer connections that either side refused.",
+    out.counter("quorate_peers_refused_total",
+                "Peer connections that either side refused, as for a wrong cluster or certificate.",
                 n.peers_refused.value());
 }
 
 /// What was counted of the node's own work.
 inline void put_work_counts(exposition& out, metrics::numbers const& n) {
-    out.begin("histogram", "quorate_disk_call_seconds", "Duration of the log's disk operations.");
+    out.begin("histogram", "quorate_disk_call_seconds",
+              "Duration of the log's disk operations. Two syncs may overlap.");
     for (std::size_t i = 0; i < n.disk_use.size(); ++i)
         out.sample(n.disk_use[i], {{"call", metrics::disk_calls[i]}});
     out.begin("counter", "quorate_direct_writes_total",
@@ -326,7 +334,7 @@ inline void put_work_counts(exposition& out, metrics::numbers const& n) {
     out.begin("counter", "quorate_stalls_total", "Times that the disk or state machine stalled.");
     out.sample(n.disk_stalls.value(), {{"work", "disk"}});
     out.sample(n.machine_stalls.value(), {{"work", "machine"}});
-    out.counter("quorate_rejected_total", "Writes and reads rejected because of overload.",
+    out.counter("quorate_rejected_total", "Writes and reads rejected with queue_full.",
                 n.rejected.value());
     out.counter("quorate_notices_total", "Warnings and other notices that the node reported.",
                 n.notices.value());

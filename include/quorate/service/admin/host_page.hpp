@@ -17,7 +17,7 @@
 #include <string>
 #include <vector>
 
-/// The status page of a host (doc/status_page.md). Pure.
+/// The status page of a host (doc/monitoring.md). Pure.
 namespace quorate::inline v1::service {
 
 inline std::size_t groups_in_trouble(host_status const& s) {

@@ -24,7 +24,7 @@ struct admin_options {
     /// The "host:port" that tools dial, if it is not `listen`. For 0.0.0.0 and [::] the default is
     /// the host that the other nodes dial.
     std::string advertise{};
-    /// The path of the access file (doc/admin.md). Empty: whoever reaches the port has every right.
+    /// The access file's path (doc/tls_howto.md). Empty: whoever reaches the port has every right.
     std::string access{};
     /// `with_tls{...}` of <quorate/with_tls.hpp>. By default the port has no TLS.
     service::any_tls tls{};

@@ -10,7 +10,8 @@
 #include <vector>
 
 /// The bodies of the operators' routes (doc/admin_http.md), for servers and for quoratectl. The
-/// names and types of the fields are the released JSON, so fields are only ever added.
+/// names and types of the fields are the released JSON, so fields are only ever added. That
+/// page's lists of fields are generated from the comments above the fields.
 namespace quorate::inline v1::service::payloads {
 
 using text = std::optional<std::string>;
@@ -59,7 +60,9 @@ struct backup_result {
     std::string name{}, path{};
     std::uint64_t bytes = 0, index = 0;
     std::string cluster{};
+    /// Unix time.
     std::uint64_t taken_at = 0;
+    /// A key. To get the same backup again while it is kept, post `{"resume": KEY}`.
     std::string resume{};
 };
 
@@ -72,27 +75,55 @@ struct snapshot_state {
 /// GET /v1/status of a node or a group.
 struct status {
     std::uint64_t id = 0;
+    /// The version of quorate.
     std::string version{};
     text store{}, cluster{}, address{};
+    /// `idle`, `starting`, `waiting` (to be added), `running`, `stopping` or `stopped`.
     std::string state{};
+    /// `follower`, `pre_candidate`, `candidate` or `leader`.
     text role{};
     std::uint64_t term = 0;
     number leader{};
+    /// Whether `/healthy` succeeds.
     bool ready = false;
     text why_not_ready{};
+    /// Log indexes. The log begins after `base`.
     std::uint64_t commit = 0, applied = 0, last_index = 0, base = 0;
-    std::uint64_t pending_writes = 0, pending_reads = 0, opened_bytes = 0, opening_bytes = 0;
-    bool removed = false, repairs = false, behind = false;
+    /// Operations in flight.
+    std::uint64_t pending_writes = 0, pending_reads = 0;
+    /// How much the node has read at startup, and how much it must read.
+    std::uint64_t opened_bytes = 0, opening_bytes = 0;
+    /// The node is no longer a member.
+    bool removed = false;
+    /// The node is repairing its log.
+    bool repairs = false;
+    /// The node lags in applying the log.
+    bool behind = false;
+    /// Which part makes no progress: `disk` or `machine`.
     text stalled{};
-    flag resting{};  ///< absent for a node
-    text disk{};     ///< absent for a group
+    /// Whether the group is idle. Absent for a node.
+    flag resting{};
+    /// `ample`, `tight`, `low`, `full` or `exhausted` (doc/repair.md). Absent for a group.
+    text disk{};
+    /// The newest snapshot's `index` and `bytes`, the last `error`, and the progress of saving
+    /// (`saved_bytes`) and receiving (`receives_from`, `received_percent`).
     snapshot_state snapshot{};
-    text certificate_warning{}, failure{}, note{};
+    /// The peer certificate expires soon.
+    text certificate_warning{};
+    /// Why the node stopped.
+    text failure{};
+    /// The node's latest notice.
+    text note{};
+    /// The program's version, and the levels in words.
     text program_version{}, level_in_use{}, level_supported{};
-    flag witness{};       ///< absent for a server
-    flag exposed{};       ///< absent unless it leads a cluster with a witness
-    flag not_compared{};  ///< absent unless its state is not compared with the others
-    text damage{};        ///< absent unless its state machine reports damage
+    /// Absent for a server.
+    flag witness{};
+    /// The cluster relies on a witness. Only the leader of a cluster with a witness has this field.
+    flag exposed{};
+    /// Absent if the state is compared with those of the other members.
+    flag not_compared{};
+    /// Absent unless the state machine reports damage to its database.
+    text damage{};
 };
 
 struct member {
@@ -100,51 +131,82 @@ struct member {
     std::string address{}, store{};
     bool votes = false;
     std::uint8_t priority = 0;
+    /// Whether it responds. Only the leader knows this, `lag` and `refuses`.
     flag answers{};
-    number lag{}, snapshot_percent{};
+    /// How many entries it is behind. A witness's lag counts only committed entries, and is 0 while
+    /// it responds and lacks at most 512.
+    number lag{};
+    /// The progress of a snapshot transfer to it.
+    number snapshot_percent{};
     bool waits_for_snapshot = false;
+    /// Another data directory that claims its ID, as after a disk loss.
     text other_store{};
-    bool repairs = false, refuses = false;
+    /// It is repairing its log, and cannot vote.
+    bool repairs = false;
+    /// It rejects entries.
+    bool refuses = false;
     number round_trip_us{};
-    text client_address{}, admin_address{}, program_version{};
+    /// Its advertised addresses. Only local clients see loopback addresses.
+    text client_address{}, admin_address{};
+    text program_version{};
     std::optional<std::uint32_t> level_known{};
-    bool old_program = false, witness = false;
+    /// Another member runs a newer program.
+    bool old_program = false;
+    bool witness = false;
     text zone{};
     bool spare = false;
 };
 
 /// GET /v1/members
 struct member_list {
+    /// The responding node.
     std::uint64_t asked = 0;
     number leader{};
+    /// The quorum system, whose lease is `lease_ms`.
     std::string system{};
     std::uint64_t lease_ms = 0;
+    /// Identifies the newest configuration, to which `index` and `committed` refer.
     std::string configuration{};
     std::uint64_t index = 0;
     bool committed = false;
+    /// The node's commit index.
     std::uint64_t commit = 0;
+    /// The change in progress.
     text change{};
+    /// The level in use, the highest that all members support, and the highest that this node does.
     std::uint32_t level = 0, level_possible = 0, level_known = 0;
     std::vector<member> members{};
+    /// The last entry in the node's log.
     std::uint64_t last_index = 0, last_term = 0;
-    /// These are null unless the node that was asked leads a cluster with a witness.
+    /// False while the cluster is protected. This field and the next three are null unless the node
+    /// leads a cluster with a witness.
     flag exposed{};
+    /// How long the cluster has been exposed under this leader.
     number exposed_ms{};
+    /// The servers that hold the newest writes while the cluster is exposed. If the list is empty,
+    /// the leader cannot tell, and any server may be needed.
     std::optional<std::vector<std::uint64_t>> newest_on{};
+    /// That state in words.
     text protection{};
     bool autopilot_paused = false;
-    text autopilot{};  ///< its line for people; null unless that node leads and has an autopilot
-    std::optional<std::vector<std::uint64_t>> may_fail{};  ///< null unless that node leads
+    /// Its status in one line. Null unless the node leads and runs an autopilot.
+    text autopilot{};
+    /// The voters of which any one may fail now. Null unless the node leads.
+    std::optional<std::vector<std::uint64_t>> may_fail{};
 };
 
 struct autopilot_server {
     std::uint64_t id = 0;
     std::string address{};
     text zone{};
+    /// `voter`, `spare`, `learner`, or `applicant` for a server that asks to be admitted.
     std::string role{};
     bool witness = false;
+    /// `working`, `catching_up`, `silent`, `cannot_store` or `new_disk`.
     std::string health{};
+    /// How long this leader has seen that health.
     std::uint64_t since_ms = 0;
+    /// Why the autopilot cannot help the server, and what to do.
     text note{};
 };
 
@@ -152,18 +214,29 @@ struct autopilot_server {
 struct autopilot {
     std::uint64_t leader = 0;
     bool paused = false;
-    std::string state{};  ///< "off" if the leader has no autopilot
+    /// `idle`, `waiting`, `changing`, `paused`, `blocked`, or `off` if the leader has no autopilot.
+    std::string state{};
+    /// The state in words.
     std::string text{};
+    /// A voter is dead, and the autopilot does not replace it.
     bool needs_operator = false;
+    /// The current or next change, which is due in `next_in_ms`: `readmit`, `replace`,
+    /// `store_zones`, `admit`, `spread` or `remove`.
     payloads::text next{};
     number next_in_ms{};
     std::vector<autopilot_server> servers{};
+    /// How many working voters may fail now, whichever they are.
     number failures_survived{};
+    /// The zones of which any one may fail, and those that must not.
     std::vector<std::string> zones_survived{}, zones_needed{};
     payloads::text last_change{};
+    /// Counted since the leader's process started.
     std::uint64_t changes_made = 0, changes_failed = 0;
+    /// How many voters may lose their disks without the loss of an acknowledged write.
     number disk_losses_survived{};
+    /// Each of them may hold all copies of a write.
     std::vector<std::string> zones_with_only_copy{};
+    /// The cluster survives less than its working servers allow.
     bool could_survive_more = false;
 };
 
@@ -184,6 +257,7 @@ struct group_trouble {
 
 /// GET /v1/status of a host.
 struct host_status {
+    /// Always true.
     bool host = false;
     std::uint64_t id = 0;
     std::string name{}, state{};
@@ -195,6 +269,7 @@ struct host_status {
     std::string disk{};
     bool disk_hung = false;
     std::uint64_t groups = 0, groups_max = UINT64_MAX, leading = 0, resting = 0;
+    /// The numbers of replicas in trouble. `troubles` lists the worst.
     std::uint64_t stopped = 0, orphans = 0, stalled = 0, leaderless = 0, degraded = 0, lagging = 0;
     shared_log log{};
     std::vector<link> links{};
@@ -202,7 +277,8 @@ struct host_status {
     text program_version{};
     bool witness = false;
     std::uint64_t exposed = 0;
-    text catalog{};  ///< its phase; null unless the host has a catalog, and this port its routes
+    /// Its phase. Null unless the host has a catalog, and this port has its routes.
+    text catalog{};
 };
 
 struct replica_member {

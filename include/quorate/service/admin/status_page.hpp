@@ -24,7 +24,7 @@
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
-/// The status page (doc/status_page.md). Pure.
+/// The status page (doc/monitoring.md). Pure.
 namespace quorate::inline v1::service {
 
 inline constexpr int page_refresh_seconds = 3;

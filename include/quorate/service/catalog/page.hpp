@@ -16,7 +16,7 @@
 #include <utility>
 #include <vector>
 
-/// The status page of a host with a catalog (doc/status_page.md). Pure.
+/// The status page of a host with a catalog (doc/monitoring.md). Pure.
 namespace quorate::inline v1::service {
 
 /// "host 1" or "hosts 1, 2": those that a quorum needs now. Empty if there is none.

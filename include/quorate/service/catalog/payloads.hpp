@@ -52,16 +52,31 @@ struct group_location {
 
 /// See `catalog_space`. What is unknown is null.
 struct host_space {
-    number used_bytes{}, free_bytes{}, room_bytes{}, replica_bytes{};
-    number missing_bytes{}, stranded{};
+    /// Those of the whole file system, by the host's last report.
+    number used_bytes{}, free_bytes{};
+    /// The free bytes that new replicas may use.
+    number room_bytes{};
+    /// Roughly what a drain would copy.
+    number replica_bytes{};
+    /// The space that the other hosts lack for that, or for a repair after its loss.
+    number missing_bytes{};
+    /// The replicas that a drain could not move, even with larger disks.
+    number stranded{};
 };
 struct listed_host {
     std::uint64_t id = 0;
     text address{}, client_address{}, admin_address{}, zone{};
     std::string state{}, health{};
     std::uint64_t silent_ms = 0;
-    bool witness = false, full = false, catalog = false;
-    std::uint64_t replicas = 0, stored = 0, leaders = 0, needed_by = 0;
+    bool witness = false, full = false;
+    /// It is a member of the catalog's own group.
+    bool catalog = false;
+    /// The number of groups that have it as a member, and of replicas on its disk.
+    std::uint64_t replicas = 0, stored = 0;
+    std::uint64_t leaders = 0;
+    /// The number of groups, counting the catalog, that could stop if it failed now.
+    std::uint64_t needed_by = 0;
+    /// The number of groups that could lose acknowledged writes with its disks.
     number sole_copies{};
     host_space space{};
 };
@@ -82,17 +97,26 @@ struct group_counts {
 
 /// GET /v1/catalog. See `catalog_status`.
 struct catalog_overview {
+    /// What the catalog is doing, and an explanation.
     std::string phase{}, text{};
     payloads::text uuid{};
     number leader{};
+    /// False until the leader has examined all reports; the figures may then be too low.
     bool complete = false;
+    /// The leader's setting, as is `dead_after_ms`.
     std::uint32_t replicas = 0;
     std::uint64_t dead_after_ms = 0;
     std::vector<listed_host> hosts{};
+    /// Each zone's `name`, with `needed_by` and `sole_copies` as for a host.
     std::vector<listed_zone> zones{};
+    /// Counts the groups by state and trouble (doc/metrics.md), and those that are `moving`,
+    /// `weakened` or `without_room`.
     group_counts groups{};
+    /// Counted since the leader's election.
     std::uint64_t moves_done = 0, moves_failed = 0, replicas_deleted = 0;
+    /// Up to 20 groups each, with a `text`. The group null is the catalog itself.
     std::vector<group_note> moves{}, troubles{};
+    /// Waiting does not help; `text` has the remedy.
     flag needs_operator{};
 };
 

@@ -141,7 +141,7 @@ inline void make_start_mode(flag_row& row) {
     t.add("--peer", "ADDR", help, text_into(o.peer));
     t.group(flag_headings::addresses);
     t.add("--advertise", "ADDR",
-          "the address that other nodes connect to, if it differs from --peer (doc/addresses.md)",
+          "the address that other nodes connect to, if it differs from --peer (doc/autopilot.md)",
           text_into(o.advertise));
     t.add(
         "--peers", "LIST",
