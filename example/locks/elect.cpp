@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// A candidate in an election (doc/locks.md). The holder of a lock leads, and publishes a value.
+// A candidate in an election (README.md). The holder of a lock leads, and publishes a value.
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/deferred.hpp>
 #include <boost/asio/experimental/parallel_group.hpp>

@@ -2,7 +2,7 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """usage: elect.py HOST:PORT[,HOST:PORT...] LOCK VALUE [LEASE_MS]
-Runs for leader with this value, and prints who leads, as elect.cpp does (doc/locks.md)."""
+Runs for leader with this value, and prints who leads, as elect.cpp does (README.md)."""
 import contextlib
 import os
 import signal

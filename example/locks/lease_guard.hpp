@@ -37,7 +37,7 @@ inline asio::awaitable<void> sleep_for(quorate::duration time) {
     co_await timer.async_wait(asio::use_awaitable);
 }
 
-/// Waits for a lock, and renews its lease in the background (doc/locks.md).
+/// Waits for a lock, and renews its lease in the background (README.md).
 ///
 /// Use a guard on one thread or strand, with one `acquire` or `release` at a time. The client must
 /// outlive the guard, and the guard its coroutines. All of them can be canceled, and then throw.

@@ -1,6 +1,6 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""A client of the lock service, with the standard library only (doc/locks.md).
+"""A client of the lock service, with the standard library only (README.md).
 
 Commands need no session, because repeating them does no harm. If the servers need an access token,
 put it into QUORATE_TOKEN."""

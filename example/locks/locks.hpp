@@ -13,7 +13,7 @@
 #include <variant>
 
 // clang-format off
-/// Locks and elections (doc/locks.md). Each lock has a queue of claims, and the first one holds it.
+/// Locks and elections (README.md). Each lock has a queue of claims, and the first one holds it.
 /// Every claim has a lease. A client makes up a new `id` for each claim.
 struct locks {
     struct acquire { std::string lock, id; std::uint32_t lease_ms; std::string value; };

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Runs a program while it holds a lock (doc/locks.md). The program finds the fencing token in
+"""Runs a program while it holds a lock (README.md). The program finds the fencing token in
 LOCK_TOKEN. If the lease cannot be renewed, the program and its descendants get SIGTERM, and
 SIGKILL before the lease can end.
 

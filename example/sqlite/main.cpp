@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// A replicated SQLite database, served over HTTP (doc/sqlite.md).
+// A replicated SQLite database, served over HTTP (README.md).
 #include <sqlite3.h>
 #include <algorithm>
 #include <cstdlib>

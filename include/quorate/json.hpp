@@ -19,8 +19,8 @@
 #include <quorate/service/json/mapping.hpp>
 #endif
 
-/// Maps the types of the codec to and from JSON, without macros (doc/json.md). The functions share
-/// no state, and may be called from any thread. They throw only std::bad_alloc, and what the
+/// Maps the types of the codec to and from JSON, without macros (doc/commands.md). The functions
+/// share no state, and may be called from any thread. They throw only std::bad_alloc, and what the
 /// functions of T throw.
 ///
 /// They need Boost.JSON: link `quorate::service`, or include <boost/json/src.hpp> in one file.

@@ -8,6 +8,12 @@
 /// Warns of a member of a state machine or policy that has the name of an optional member, but a
 /// form that the library cannot use. It is no error, because released programs with such a member
 /// compile, and the member may have another purpose.
+///
+/// A field or private member causes no warning if its name is a common word: `fresh`, `freeze`,
+/// `commit`, `position`, `payload_bytes`, `symmetric`, `gates`, `lease`, `kind`, `text`, `renamed`,
+/// `free_space` or `quota`. In a final class, a polymorphic class or a class template, private and
+/// most overloaded members are not found. An observer's `on` is reported only if it matches no
+/// event. A `direct_writer`'s `release_lock`, `overlapper` and `use_huge_page` are never reported.
 namespace quorate::inline v1::optional_members {
 
 // NOLINTBEGIN(bugprone-macro-parentheses): the arguments are names.

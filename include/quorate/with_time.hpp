@@ -28,14 +28,33 @@ namespace quorate::inline v1 {
 ///   follow it. That call may handle only a part of what is due; the leader then stamps again.
 /// - `static bool urgent(command const&)`, or such overloads for some alternatives. An urgent
 ///   command, such as a renewal, is accepted while others fail with queue_full, host_full or
-///   store_full, up to twice the node's limits. It must depend on the command alone, and is called
-///   on any thread.
+///   store_full. It must depend on the command alone, and is called on any thread.
 /// - `void use_time(cluster_time)`, which is called at each stamp, after `load`, and before the
 ///   first command or `commit` of a restarted durable machine. A machine that takes batches gets
 ///   the time only this way. A stamp ends a batch.
 ///
 /// A durable machine must store the argument of `use_time` with its next `commit`, and return it
-/// from `cluster_time saved_time() const`, which is called once after `position`.
+/// from `cluster_time saved_time() const`, which is called once after `position`. Its `save` does
+/// not write the time.
+///
+/// Stamps and urgent commands have these bounds:
+///
+/// - They may use twice `proposals_max` and `proposal_bytes_max`, and 1.5 times the log's limit.
+/// - A full disk or host takes 1,000 urgent commands a second in each group. Once it is exhausted,
+///   it takes none, and the time stops. A follower with room does not notice that; if it becomes
+///   the leader, the outage counts as time.
+/// - Beyond its `awake_groups_max` and its limit of pending writes, a host takes `wakes_per_second`
+///   more batches a second. Stamps wake at most that many groups a second, and a twentieth of that
+///   while the host is overloaded. A group rests between its stamps.
+///
+/// While a deadline exists, an idle leader stamps after a tenth of the remaining time but at most
+/// once a minute, at the deadline, when it is elected or stops, and twice when a member connects.
+/// While a deadline is due, it stamps at most once a millisecond, or once per heartbeat interval if
+/// it rejects other writes.
+///
+/// If a due `next_deadline()` stays the same for ten election timeouts, the leader logs a warning,
+/// and stamps only once per election timeout. Each stamp counts as a millisecond at most, so by
+/// default that takes 10,000 calls of `on_deadline`.
 struct with_time {
     cluster_time now{};
     friend constexpr bool operator==(with_time, with_time) = default;

@@ -3,7 +3,7 @@
 
 // Scenarios that random seeds meet too rarely to rely on: each drives the simulated cluster to one
 // moment, many times, and lets the oracles judge. The Z numbers are those of RELIABILITY
-// (doc/simulator.md has the oracles).
+// (doc/contributing/simulation.md has the oracles).
 
 #include <boost/test/unit_test.hpp>
 #include <chrono>

@@ -31,7 +31,7 @@ using kept_values = memory_values;
 #endif
 
 /// The keys that there are. A key with a deadline ends when the time of the state reaches it
-/// (doc/kv_commands.md#expiration). From then on it is not there, wherever one looks, though its
+/// (example/kv/README.md#expiration). From then on it is not there, wherever one looks, though its
 /// memory comes back a little later.
 class keyspace {
 public:

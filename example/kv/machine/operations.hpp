@@ -136,7 +136,7 @@ inline std::size_t reply_bytes(transaction_step const& s) {
     return std::holds_alternative<look>(s) ? value_bytes_max : 0;
 }
 
-/// Opens a session, in which each write counts once (doc/kv_commands.md).
+/// Opens a session, in which each write counts once (example/kv/README.md).
 struct begin_session {
     std::int64_t time = 0;
 };

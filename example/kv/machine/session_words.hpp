@@ -11,7 +11,7 @@
 #include <string>
 #include <string_view>
 
-/// How clients write sessions, and read what became of their writes (doc/kv_commands.md).
+/// How clients write sessions, and read what became of their writes (example/kv/README.md).
 namespace kv {
 
 inline std::string name_of(quorate::session_id const& s) {

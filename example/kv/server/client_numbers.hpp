@@ -16,7 +16,7 @@
 
 namespace kv {
 
-/// What is counted of clients since the start. doc/kv_commands.md lists it.
+/// What is counted of clients since the start. example/kv/README.md lists it.
 struct client_numbers {
     std::uint64_t connections = 0;
     std::uint64_t refused_connections = 0;

@@ -10,7 +10,7 @@
 namespace kv {
 
 /// Sees that this machine's clock is wrong. Keys end on time all the same
-/// (doc/kv_commands.md#expiration), but certificates, logs and other programs go by that clock.
+/// (example/kv/README.md#expiration), but certificates, logs and other programs go by that clock.
 class clock_watch {
 public:
     /// What to tell the operator; mostly nothing. Both times are in milliseconds of Unix time;

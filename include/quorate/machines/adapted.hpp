@@ -141,6 +141,10 @@ namespace quorate::inline v1 {
 /// Nodes, hosts, `sessions<>` and the test kits use it where they need to. Name it yourself only to
 /// put such a machine into your own wrapping_machine, or to apply the commands of `async_changes`
 /// to a copy of the state. It is at the newest release until `use_level` or `load` says otherwise.
+///
+/// Your wrapper around a timed machine needs `wrapped const& wrapped_machine() const`. Its command
+/// needs `own_command()`, which points to the wrapped command or is null. If it embeds commands in
+/// its own, as `sessions<>` does, its `admissible` must return what the wrapped machine's returns.
 template <class M>
 class adapted {
     static_assert(check_state_machine<M>() && machines::check_folder_state<M>());

@@ -11,7 +11,7 @@ namespace quorate::inline v1 {
 
 /// A time in which a node led, as `node::async_lead` gives it. No program can know that it leads
 /// *now*: another node may have been elected since it looked. But it can bind what it does to its
-/// office (doc/applications.md):
+/// office (doc/leader_work.md):
 ///
 /// - A command that names `term` is refused by a machine that compares it with the term of the
 ///   command's own entry (placing_machine). It was forwarded to a later leader otherwise.

@@ -38,6 +38,15 @@ namespace quorate::inline v1 {
 /// The window opens a session when it needs one. If the session ends, the writes that may have
 /// reached the log and have no answer fail with outcome_unknown, even if their only attempt got
 /// `ended`. The others continue in a new session.
+///
+/// A client without this class proposes each write as `once_in_window{id, number, lowest,
+/// command}`, where `lowest` is its oldest unanswered write. It resends a write whose outcome is
+/// `too_early` or `busy`, which was not executed. A refused or abandoned write blocks the later
+/// ones until its number is resent with `std::nullopt` as the command. The outcome is then
+/// `given_up`, or `executed` if the original already ran.
+///
+/// The cluster limits how many earlier results it keeps (machines/earlier_answers.hpp). To make
+/// room, it evicts sessions that hold such results and have been idle for a minute.
 class session_window {
 public:
     enum class action : std::uint8_t {

@@ -161,9 +161,10 @@ private:
 };
 
 /// Judges the nodes of a simulation by the laws of quorate/testing/laws; O1, O2, ... are the
-/// oracles of doc/simulator.md. This class says when each law is asked, and with which facts. The
-/// witness is told what a node stages, what its store has made durable, what it sends and what its
-/// machine applies. The first contradiction is kept, since later ones may only follow from it.
+/// oracles of doc/contributing/simulation.md. This class says when each law is asked, and with
+/// which facts. The witness is told what a node stages, what its store has made durable, what it
+/// sends and what its machine applies. The first contradiction is kept, since later ones may only
+/// follow from it.
 ///
 /// Despite its name, this class is unrelated to the members that are witnesses (doc/witnesses.md).
 class witness {

@@ -17,6 +17,22 @@
 
 /// What a custom transport needs to exchange hellos and parcels in quorate's versioned wire format
 /// (doc/own_policies.md). All functions are pure.
+///
+/// Below, `self` is the identity from `listen` with your address filled in, and `group` is 1 for
+/// single nodes.
+///
+/// - In `connect` and `ask`, send `encode(hello{{}, group, id, self, only_asks})`.
+/// - When a hello arrives, get `h` from `decode_hello`, and answer
+///   `encode(hello_reply{judge(self, group, h), {{}, group, {}, self}})`. Unless it is refused,
+///   pass `to_peer(h.sender)` to `on_peer`, or to `report_question` if `h` only asks.
+/// - When a reply arrives, get `r` from `decode_hello_reply`. Unless
+///   `judge_reply(self, group, id, r)` fails, pass `to_peer(r.identity.sender, address)` to
+///   `on_peer`. For an `ask`, pass both results to `on_answer` instead.
+/// - In `send`, queue `encode_parcel(p, common_version(r.identity.versions))`. Bound the queue.
+/// - When a parcel arrives, call `decode_parcel`, and check that `message.from` is the sender of
+///   the hello.
+/// - In `introduce`, call `reintroduce(self, now)`.
+/// - In `bind_cluster`, set `self.cluster`, and send a new hello to each peer that you dial.
 namespace quorate::inline v1::transports {
 
 /// Copies a parcel of less than 4 GiB, including its group, into one checksummed frame. `version`

@@ -17,7 +17,7 @@ from typing import Any
 from jsonschema import Draft202012Validator  # type: ignore[import-untyped]
 
 CHANGES_PER_VALUE = 30
-# The refusals that JSON Schema cannot express (doc/json.md).
+# The refusals that JSON Schema cannot express (doc/commands.md).
 NOT_EXPRESSED = ("the bytes are not a valid percent", "the key is given twice",
                  "equals an earlier element of the set")
 EDGES = [sign * 2**bits + step for bits in (0, 7, 8, 15, 16, 31, 32, 63, 64) for sign in (1, -1)

@@ -21,7 +21,7 @@ Untyped = Any  # JSON, and the objects of schemathesis, which is imported only w
 CHECKS = ("status_code_conformance,content_type_conformance,response_schema_conformance,"
           "negative_data_rejection,missing_required_header,unsupported_method,ignored_auth,"
           "is_accepted_or_explained")
-# Why a request that fits the description may fail: what no schema expresses (doc/json.md), what
+# Why a request that fits the description may fail: what no schema expresses (doc/commands.md), what
 # the machines of server.cpp do on purpose, and positions and sessions that were made up.
 EXPLAINED = {400: "the key is given twice|equals an earlier element",
              409: "", 422: "", 500: "as asked", 520: "the session has ended"}

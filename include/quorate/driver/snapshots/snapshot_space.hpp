@@ -16,6 +16,23 @@ namespace quorate::inline v1::driver {
 /// What a replica holds of its disk's `space_monitor`, and when it asks again after a refusal
 /// (rule: copies-reserve-their-bytes). The replica reports its work in each batch, and whatever it
 /// no longer reports is released. Everything fits on a disk that is not measured. Pure.
+///
+/// doc/snapshots.md has the amounts, for a disk with the reserve R and the room S for snapshots.
+///
+/// - Copies that together exceed S run at the same time only if they leave 2 R free. A save waits
+///   for the others for five election timeouts. Then a database's save fails. Any other waits on
+///   while it needs their bytes, or for up to 120 timeouts while old snapshots are being replaced.
+/// - A lagging replica needs no second copy if it shares files with its snapshots, and only room
+///   for its growth if it loads in place. A state in memory needs none if its snapshots are outside
+///   the log's directory.
+/// - A refused transfer sends no data, and is retried after 3 to 48 election timeouts. A running
+///   one ends if other writers take its space, and counts as stalled after ten timeouts.
+/// - A single node does not know whether a durable machine's files are on the log's disk. So it
+///   accepts a transfer that has no room for the second copy, and stops the load if less than R / 4
+///   is left. From then until it restarts, it asks for both copies beforehand. This does not apply
+///   to a load in place, or to a new replica whose snapshots are in the log's directory.
+/// - Nothing is reserved for a save that makes hard links, a host's regular snapshot below 1 MiB
+///   and R / 16, or a load at the start: an estimate must not keep stored data from opening.
 class snapshot_space {
 public:
     struct verdict {

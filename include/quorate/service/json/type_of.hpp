@@ -183,7 +183,7 @@ constexpr json_type make_json_composite(codecs::type_list<Part...>) {
     } else if constexpr (is == variant) {
         static_assert(are_distinct(json_alternative_names<Part...>),
                       "quorate json: two alternatives of this variant have the same name; give one "
-                      "a static json_name, or wrap it in a struct (doc/json.md)");
+                      "a static json_name, or wrap it in a struct (doc/commands.md)");
         call(json_form::variant, "variant");
         type.names = json_alternative_names<Part...>;
     } else if constexpr (is == array) {

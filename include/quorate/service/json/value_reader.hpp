@@ -25,7 +25,7 @@
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
-/// Reads tokens into a value, by the description of its type (doc/json.md has the table). Pure.
+/// Reads tokens into a value, by the description of its type (doc/commands.md has the table). Pure.
 namespace quorate::inline v1::service {
 
 /// Each private function that returns a bool returns false after an error, and nothing is read

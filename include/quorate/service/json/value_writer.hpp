@@ -16,7 +16,7 @@
 #include <string>
 #include <string_view>
 
-/// Writes a value as JSON, by the description of its type (doc/json.md has the table).
+/// Writes a value as JSON, by the description of its type (doc/commands.md has the table).
 namespace quorate::inline v1::service {
 
 /// Whether `to_json` writes this integer or enum as a string.

@@ -258,7 +258,7 @@ consteval bool check_route_names() {
     if constexpr (sizeof...(Part) > 1)
         static_assert(are_distinct(json_alternative_names<Part...>),
                       "service: two commands or two queries have the same name; give one a static "
-                      "json_name, or wrap it in a struct (doc/json.md)");
+                      "json_name, or wrap it in a struct (doc/commands.md)");
     return true;
 }
 template <class M, class... Command, std::size_t... Index>

@@ -12,8 +12,8 @@
 namespace quorate::inline v1 {
 
 /// Collects the keys that a query reads or a command may change, so that a server evaluates only
-/// the watches that a write can affect (doc/serve.md). A state machine may declare both of these,
-/// for the whole variant or for some of its alternatives:
+/// the watches that a write can affect (doc/state_machines.md). A state machine may declare both of
+/// these, as templates, for the whole variant or for some of its alternatives:
 ///
 ///     static void query_keys(Query const&, quorate::watch_keys&);
 ///     static void changed_keys(Command const&, quorate::watch_keys&);
@@ -21,7 +21,11 @@ namespace quorate::inline v1 {
 /// An alternative without an overload has all keys, and so has one whose function throws. A watch
 /// misses a change unless the command and the query share a key. The functions run on the port's
 /// strand, also for commands that had no effect, and must not keep the reference. They never get a
-/// quorate::with_time; a call of `on_deadline` counts as a change of all keys.
+/// quorate::with_time; a call of `on_deadline` counts as a change of all keys. So do an election,
+/// a membership change, a loaded snapshot, and writes that arrive faster than they are examined.
+///
+/// A query that adds no key, or more than 16, depends on all keys. A command that adds none wakes
+/// only such queries. Keys are not stored or sent, so a release can add or change them freely.
 class watch_keys {
 public:
     watch_keys() = default;
