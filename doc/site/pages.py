@@ -7,6 +7,7 @@ import pathlib
 import re
 
 import reference
+import reference_page
 
 ROOT = reference.ROOT
 # Not text, but code: fenced, or indented behind an empty line.
@@ -30,6 +31,8 @@ class Book:
         for path in (ROOT / "doc").rglob("*"):
             if path.suffix in (".md", ".svg", ".png"):
                 self.places.setdefault(path, path.relative_to(ROOT / "doc").as_posix())
+        for path in ROOT.glob("example/*/README.md"):
+            self.places[path] = path.relative_to(ROOT).as_posix()
         for header in reference.headers_with_pages():
             self.places[ROOT / "include" / header.path] = reference.page_of(header.path)
 
@@ -61,7 +64,8 @@ class Book:
                 text = f"[{path.read_text().splitlines()[0].lstrip('# ')}]"
             return self.lead(text, path, page, link["anchor"] or "")
 
-        parts = CODE.split(origin.read_text())
+        is_reference = origin == reference_page.PAGE
+        parts = CODE.split(reference_page.full_page() if is_reference else origin.read_text())
         parts[::2] = (LINK.sub(turn_link, part) for part in parts[::2])
         text = "".join(parts)
         if page == "concepts.md":
@@ -75,7 +79,7 @@ def navigation():
     text = (ROOT / "doc/README.md").read_text()
     for caption, row in re.findall(r"(?m)^\| ([^|]+) \| (\[.*) \|$", text):
         pages = re.findall(r"\[([^\]]*)\]\(([^)\s]*)\.md\)", row)
-        lines = (f"{title} <{place}>" for title, place in pages)
+        lines = (f"{title} <{place.removeprefix('../')}>" for title, place in pages)
         yield f"\n```{{toctree}}\n:hidden:\n:caption: {caption}\n\n" + "\n".join(lines) + "\n```\n"
 
 

@@ -10,11 +10,13 @@ repository leads to one, and to a heading that it has. The tables of doc/README.
 once. Each other block of the README follows a line <!-- run by PATH --> that names its test.
 doc/examples.md lists each example."""
 import pathlib
+import posixpath
 import re
 import sys
 import textwrap
 from collections.abc import Iterator
 
+import reference_page
 from repository import ROOT, files_matching, find, pages, report
 
 INDEX = "doc/README.md"
@@ -84,7 +86,7 @@ def is_run_by(test: str | None, commands: str) -> bool:
 def check_index(text: str) -> Iterator[str]:
     tables = "\n".join(re.findall(r"(?m)^\|.*$", text))
     for page in pages():
-        count = tables.count(f"]({page.removeprefix('doc/')})")
+        count = tables.count(f"]({posixpath.relpath(page, 'doc')})")
         if page not in ("README.md", INDEX) and count != 1:
             yield f"{INDEX}: its tables have {page} {count} times, and not once"
 
@@ -107,6 +109,7 @@ def main() -> int:
                 *check_examples(texts["doc/examples.md"])]
     for page, text in texts.items():
         problems += [*check_blocks(page, text), *check_links(page, text)]
+    problems += check_links("doc/reference.md", reference_page.full_page())
     count = sum(len(re.findall(PROGRAM, text, re.M)) for text in texts.values())
     if count == 0:
         problems.append("README.md: shows no program")

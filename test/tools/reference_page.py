@@ -1,13 +1,14 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Makes doc/reference.md from public_names.txt and the comments of the headers. Fails if the page
-is out of date, or if a name has no description."""
+"""Makes doc/reference.md from public_names.txt. The site's form of that page also describes each
+name, from that list or its header. Fails if the page is outdated, or a description is missing."""
 import argparse
 import itertools
 import re
 import sys
 import textwrap
+from collections.abc import Callable
 
 import supported
 from repository import ROOT
@@ -22,7 +23,8 @@ INTRODUCTION = """\
 
 These are the supported headers and names. Most programs need only `#include <quorate.hpp>`. All
 names are in namespace `quorate`, and a supported class includes its public members. Each header
-links to its declarations and their full comments.
+links to its declarations and their full comments. On the site that `doc/build` makes, this page
+also has [a description of each name](../test/tools/public_names.txt), which may limit the support.
 
 **Everything else may change** in any release: other headers, and other names in the headers below.
 If a public member has a type that is not listed here, do not rely on the name of that type.
@@ -40,12 +42,8 @@ the rest of the header supported.
 **The large programs keep their flags, exit codes and JSON output.** These programs are `kv`,
 `kv_rocksdb`, `kv_ctl`, `kv_client`, `quoratectl`, `quorate_inspect`, `quorate_witness`,
 `quorum_lab`, `simulate` and `check_history`. A later release may add commands, flags and JSON
-fields. Their sources use internal headers, so whether those keep compiling depends on
-[the release](upgrading.md#releases-of-quorate):
-
-- Sources from 0.2 (7400c5e0) or earlier compile with every later release, as all examples do.
-- Sources from a release after 7400c5e0 may need the headers of that same release. If you copy one
-  of these programs, expect to adapt your copy when you upgrade quorate.
+fields. Their sources use internal headers, so if you copy one of these programs, expect to adapt
+your copy when you upgrade quorate.
 """
 # Citations of safety rules and test cases mean nothing to a user.
 CITATION = re.compile(r" \((?:rule:|Z\d)[^)]*\)")
@@ -83,16 +81,28 @@ def block_of(header: supported.Header) -> str:
                          break_long_words=False, break_on_hyphens=False)
 
 
-def page() -> str:
+def item_of(header: supported.Header) -> str:
+    names = ", ".join(f"`{name}`" for name in header.names)
+    return textwrap.fill(f"- [{header.path}](../include/{header.path}): "
+                         f"{names or header.description}", LINE_COLUMNS_MAX,
+                         subsequent_indent="  ", break_long_words=False, break_on_hyphens=False)
+
+
+def page(show: Callable[[supported.Header], str] = item_of, separator: str = "\n") -> str:
     blocks = ["# Reference", INTRODUCTION.rstrip()]
     for topic, headers in itertools.groupby(supported.read().values(), lambda h: h.topic):
-        blocks += [f"## {topic}", *map(block_of, headers)]
+        blocks += [f"## {topic}", separator.join(map(show, headers))]
     return "\n\n".join(blocks) + "\n"
+
+
+def full_page() -> str:
+    return page(block_of, "\n\n")
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--write", action="store_true", help="write the page")
+    full_page()  # exits if a description is missing
     if parser.parse_args().write:
         PAGE.write_text(page())
     elif not PAGE.exists() or PAGE.read_text() != page():

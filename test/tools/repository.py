@@ -25,8 +25,9 @@ def header_texts() -> dict[str, str]:
 
 
 def pages() -> dict[str, str]:
-    """The text of the README and of each page of doc/, by its path from the root."""
-    paths = [ROOT / "README.md", *sorted((ROOT / "doc").rglob("*.md"))]
+    """The text of the README, the pages of doc/ and those of examples, by path from the root."""
+    paths = [ROOT / "README.md", *sorted((ROOT / "doc").rglob("*.md")),
+             *sorted(ROOT.glob("example/*/README.md"))]
     return {path.relative_to(ROOT).as_posix(): path.read_text() for path in paths}
 
 

@@ -6,7 +6,7 @@
     python3 test/servers/kv/compare_with_redis.py PATH-OF-KV [SECONDS [SEED]]
 
 Then it prints the fewest commands that show the difference, and ends with 1. If kv is wrong, they
-become lines of test/data/redis_commands.txt. If kv is right, doc/kv_commands.md says what differs,
+become lines of test/data/redis_commands.txt. If kv is right, its README.md says what differs,
 and the lists below leave it out.
 """
 import itertools

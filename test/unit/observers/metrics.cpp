@@ -362,7 +362,7 @@ BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
                                  service::service_metrics{any_service}.text());
     observers::exposition of_kv;
     kv::client_numbers{}.put(of_kv, 0, 0);
-    check_page("kv_commands.md", of_kv.take());
+    check_page("../example/kv/README.md", of_kv.take());
 }
 
 BOOST_AUTO_TEST_SUITE_END()
