@@ -80,6 +80,10 @@ BOOST_AUTO_TEST_CASE(the_manual_is_current) {
     auto const paragraph = [](std::string_view text) {
         return text.empty() ? "" : "\n" + ctl::wrapped(markdown_cell(text));
     };
+    auto const description = [](ctl::command_row const& c) {
+        auto const text = ctl::description_of(c);
+        return text.substr(0, text.find(" It needs the right 'admin'."));  // the page says it once
+    };
     ctl::options o;
     auto const flags = ctl::flags_of(o);
     std::string page = "## Options\n\n| Option | Effect |\n|---|---|\n";
@@ -92,7 +96,7 @@ BOOST_AUTO_TEST_CASE(the_manual_is_current) {
         page += concat({"\n## ", t.heading, "\n", paragraph(t.note)});
         for (auto const& c : ctl::command_table)
             if (c.under == t.id)
-                page += concat({"\n### `", c.usage(), "`\n", paragraph(ctl::description_of(c)),
+                page += concat({"\n### `", c.usage(), "`\n", paragraph(description(c)),
                                 "\n    quoratectl ", c.example, "\n"});
     }
     quorate_test::check_generated("quoratectl_commands.md", "commands", page);

@@ -1,5 +1,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstddef>
@@ -14,6 +15,8 @@
 #include <set>
 #include <sstream>
 #include <string>
+#include <support/generated_page.hpp>
+#include <utility>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(observers_metrics)
@@ -75,32 +78,74 @@ std::string autopilot_samples(node_status const& now) {
     return out;
 }
 
-/// The metrics in this text, each as "type name{label,label}".
-std::set<std::string> metrics_of(std::string const& text) {
-    std::set<std::string> out;
-    std::string name, type, labels;
-    auto const finish = [&] {
-        if (!name.empty()) out.insert(type + ' ' + name + (labels.empty() ? "" : labels + '}'));
-    };
-    for (auto const& line : lines_of(text)) {
-        std::istringstream words{line};
-        std::string mark, word;
-        words >> mark >> word;
-        if (word == "HELP") {
-            finish();
-            labels.clear();
-        } else if (word == "TYPE") {
-            words >> name >> type;
-        } else if (labels.empty()) {
-            for (auto at = line.find('{'); at != line.npos; at = line.find("\",", at + 1)) {
-                auto const from = at + (line[at] == '{' ? 1 : 2);
-                auto const label = line.substr(from, line.find('=', from) - from);
-                if (label != "le") labels += (labels.empty() ? '{' : ',') + label;
-            }
+struct described_metric {
+    std::string type, name, help;
+    /// Each label's name and values, in the order of the samples.
+    std::vector<std::pair<std::string, std::vector<std::string>>> labels;
+
+    void add_labels(std::string const& sample) {
+        std::size_t i = 0;
+        for (auto at = sample.find('{'); at != sample.npos; at = sample.find("\",", at + 1), ++i) {
+            auto const from = at + (sample[at] == '{' ? 1 : 2);
+            auto const quote = sample.find('"', from);
+            auto const label = sample.substr(from, quote - 1 - from);
+            auto const value = sample.substr(quote + 1, sample.find('"', quote + 1) - quote - 1);
+            if (label == "le") return;
+            if (i == labels.size()) labels.emplace_back().first = label;
+            auto& values = labels[i].second;
+            if (std::ranges::find(values, value) == values.end()) values.push_back(value);
         }
     }
-    finish();
+    /// As in "name{label,label}".
+    std::string signature() const {
+        std::string list;
+        for (auto const& label : labels) list += (list.empty() ? '{' : ',') + label.first;
+        return list.empty() ? name : name + list + '}';
+    }
+    std::string table_row() const {
+        auto row = "| `" + signature() + "` | " + help;
+        for (auto const& [label, values] : labels) {
+            // A single value is only an example, and the page explains the labels of requests.
+            if (values.size() == 1 || name.starts_with("quorate_service_request")) continue;
+            row += " `" + label + "`:";
+            for (auto const& v : values) row += " `" + v + (v == values.back() ? "`." : "`,");
+        }
+        return row + " |\n";
+    }
+};
+
+std::vector<described_metric> metrics_of(std::string const& text) {
+    std::vector<described_metric> out;
+    for (auto const& line : lines_of(text)) {
+        std::istringstream words{line};
+        std::string mark, word, name;
+        words >> mark >> word >> name >> std::ws;
+        if (word == "HELP") {
+            out.emplace_back().name = name;
+            std::getline(words, out.back().help);
+        } else if (word == "TYPE") {
+            words >> out.back().type;
+        } else {
+            out.back().add_labels(line);
+        }
+    }
     return out;
+}
+
+/// A table for each type, of the metrics that are not yet in `listed`. Adds their names to it.
+std::string metric_tables(std::string const& text, std::set<std::string>& listed) {
+    std::string tables;
+    for (auto const& [type, heading] :
+         {std::pair{"gauge", "Gauge"}, std::pair{"counter", "Counter"},
+          std::pair{"histogram", "Histogram"}}) {
+        std::string rows;
+        for (auto const& m : metrics_of(text))
+            if (m.type == type && listed.insert(m.name).second) rows += m.table_row();
+        if (rows.empty()) continue;
+        if (!tables.empty()) tables += '\n';
+        tables.append("| ").append(heading).append(" | Meaning |\n|---|---|\n").append(rows);
+    }
+    return tables;
 }
 
 /// The page has exactly the metrics of this text, each in the table of its type.
@@ -114,7 +159,8 @@ void check_page(std::string const& name, std::string const& text) {
         else if (line.starts_with("| `quorate_") || line.starts_with("| `process_"))
             listed.insert(type + ' ' + line.substr(3, line.find('`', 3) - 3));
     }
-    auto const given = metrics_of(text);
+    std::set<std::string> given;
+    for (auto const& m : metrics_of(text)) given.insert(m.type + ' ' + m.signature());
     for (auto const& m : given) BOOST_TEST(listed.contains(m), name << " does not list " << m);
     for (auto const& m : listed) BOOST_TEST(given.contains(m), "there is no " << m);
 }
@@ -357,9 +403,15 @@ BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     observers::exposition of_catalog;
     put_catalog(of_catalog,
                 {.phase = catalog_phase::settled, .is_complete = true, .has_margins = true});
-    check_page("metrics.md", to_prometheus(none, leader_with_autopilot()) +
-                                 to_prometheus(none, of_host) + of_catalog.take() +
-                                 service::service_metrics{any_service}.text());
+    std::set<std::string> listed;
+    auto const check_section = [&](char const* name, std::string const& text) {
+        quorate_test::check_generated("metrics.md", name, metric_tables(text, listed));
+    };
+    check_section("node", to_prometheus(none, node_status{}));
+    check_section("autopilot", to_prometheus(none, leader_with_autopilot()));
+    check_section("host", to_prometheus(none, of_host));
+    check_section("catalog", of_catalog.take());
+    check_section("service", service::service_metrics{any_service}.text());
     observers::exposition of_kv;
     kv::client_numbers{}.put(of_kv, 0, 0);
     check_page("../example/kv/README.md", of_kv.take());

@@ -33,7 +33,7 @@ struct all_servers {
         };
         std::vector<row> rows;
         for (auto const& [program, s] :
-             {std::pair{"node", &node}, {"host", &host}, {"kv", &store}, {"witness", &witness}})
+             {std::pair{"node", &node}, {"host", &host}, {"witness", &witness}})
             for (auto const& f : s->flags().rows()) {
                 if (f.group != heading) continue;
                 auto at =
@@ -46,7 +46,7 @@ struct all_servers {
         std::string out;
         for (auto const& [f, programs] : rows)
             out += concat({"| `", f->name, f->value.empty() ? "" : " ", f->value, "` | ",
-                           programs == "node, host, kv, witness" ? "all" : programs, " | ",
+                           programs == "node, host, witness" ? "all" : programs, " | ",
                            quorate_test::markdown_cell(f->help),
                            f->kind == service::flag_kind::action ? " *(flag only)*" : "", " |\n"});
         return out.empty() ? ""
