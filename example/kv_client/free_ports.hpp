@@ -3,8 +3,6 @@
 #ifndef QUORATE_EXAMPLE_KV_CLIENT_FREE_PORTS_HPP
 #define QUORATE_EXAMPLE_KV_CLIENT_FREE_PORTS_HPP
 
-#include <arpa/inet.h>
-#include <netinet/in.h>
 #include <sys/socket.h>
 #include <unistd.h>
 #include <cstddef>
@@ -42,10 +40,7 @@ public:
 private:
     void try_to_hold(std::uint16_t port) {
         int const fd = tcp_socket(AF_INET);
-        sockaddr_in address{};
-        address.sin_family = AF_INET;
-        address.sin_port = htons(port);
-        address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+        auto const address = loopback_address(port);
         if (::bind(fd, reinterpret_cast<sockaddr const*>(&address), sizeof(address)) != 0) {
             ::close(fd);
             return;

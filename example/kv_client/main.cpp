@@ -23,6 +23,7 @@
 #include <thread>
 #include <utility>
 #include <vector>
+#include "delaying_relay.hpp"
 #include "free_ports.hpp"
 #include "redis_connection.hpp"
 
@@ -38,6 +39,7 @@ Usage: kv_client write  --nodes A,B,... --log FILE [--prefix TEXT] [--rate N] [-
                         [--seconds TIME]
        kv_client verify --nodes A,B,... --log FILE [--seconds TIME]
        kv_client ports N [--hold]
+       kv_client delay PORT PEER_PORT MILLISECONDS
 
 write   sets the keys PREFIX:1, PREFIX:2, ... until SIGTERM, or until --seconds have passed. It
         sends --rate writes a second, with at most --window in flight, and switches to the next
@@ -49,6 +51,8 @@ verify  reads every key of FILE at every node, and waits up to --seconds for an 
         outcome is present at one node but missing at a node that is read later.
 ports   prints N free ports. With --hold, it then reserves them until its input ends. On Linux,
         servers can listen there meanwhile.
+delay   listens at PORT of 127.0.0.1, and passes what other nodes send on to PEER_PORT after a
+        delay, until SIGTERM. A node that advertises PORT then seems to be far away.
 
 Options of write and verify:
   --user NAME     log in as NAME with the password in $REDISCLI_AUTH
@@ -276,6 +280,22 @@ int verify(options const& o) {
     return lost == 0 ? 0 : 1;
 }
 
+// --- delay
+
+int delay(std::vector<std::string> const& words) {
+    std::vector<std::uint16_t> numbers;
+    for (auto const& word : words) {
+        auto const number = quorate::service::parse_digits(word).value_or(0);
+        if (number != 0 && number <= UINT16_MAX)
+            numbers.push_back(static_cast<std::uint16_t>(number));
+    }
+    if (words.size() != 4 || numbers.size() != 3 || numbers[0] == numbers[1])
+        return fail("delay needs two different ports and milliseconds, each from 1 to 65535");
+    kv_client::delaying_relay const relay{numbers[0], numbers[1],
+                                          std::chrono::milliseconds{numbers[2]}};
+    return fail("cannot listen at port " + words[1] + ": " + relay.run().message());
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -297,6 +317,10 @@ int main(int argc, char** argv) {
     quoratectl::unused_flags const unused{"kv_client", arguments};
     if (words[0] != "write") unused.warn("--prefix,--rate,--window", "except on write");
     if (words[0] != "ports") unused.warn("--hold", "except on ports");
+    if (words[0] == "delay") {
+        unused.warn("--nodes,--log,--seconds,--user,--cacert", "on delay");
+        return delay(words);
+    }
     if (words[0] == "ports") {
         unused.warn("--nodes,--log,--seconds,--user,--cacert", "on ports");
         auto const count = quorate::service::parse_digits(words.back()).value_or(0);
@@ -309,7 +333,7 @@ int main(int argc, char** argv) {
         return 0;
     }
     if (words.size() != 1 || (words[0] != "write" && words[0] != "verify"))
-        return fail("give one command: write, verify or ports; see --help");
+        return fail("give one command: write, verify, ports or delay; see --help");
     if (o.nodes.empty() || o.log.empty()) return fail("give --nodes and --log; see --help");
     error = redis_connection::how.tls().problem.text;
     if (!error.empty()) return fail(error);

@@ -3,8 +3,11 @@
 #ifndef QUORATE_EXAMPLE_KV_CLIENT_TCP_SOCKET_HPP
 #define QUORATE_EXAMPLE_KV_CLIENT_TCP_SOCKET_HPP
 
+#include <arpa/inet.h>
 #include <fcntl.h>
+#include <netinet/in.h>
 #include <sys/socket.h>
+#include <cstdint>
 
 namespace kv_client {
 
@@ -17,6 +20,14 @@ inline int tcp_socket(int family) {
     if (fd >= 0) ::fcntl(fd, F_SETFD, FD_CLOEXEC);
     return fd;
 #endif
+}
+
+inline sockaddr_in loopback_address(std::uint16_t port) {
+    sockaddr_in address{};
+    address.sin_family = AF_INET;
+    address.sin_port = htons(port);
+    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+    return address;
 }
 
 }  // namespace kv_client
