@@ -30,7 +30,7 @@ int main() {
     options.store.directory = "data";
     options.nobody_else = true;
     quorate::node<counter> node{context.get_executor(), options};
-    boost::asio::co_spawn(context, count(node), [](std::exception_ptr e) {
+    boost::asio::co_spawn(context, count(node), [](std::exception_ptr const& e) {
         if (e) std::rethrow_exception(e);
     });
     context.run();

@@ -42,6 +42,7 @@ check_code() { # the first lines of each script say what it checks
         check python3 "$script"
     done
     for script in test/tools/*_test.sh; do check "$script"; done
+    check test/compile/tutorial/run --check
     check test/tools/fix --check
 }
 

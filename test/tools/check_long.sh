@@ -37,7 +37,7 @@ run_starts() { # 15: the other steps' files compile and their scripts start
 
 # === manual: pages and public comments
 
-run_manual() { # 10: builds the site, and follows the tutorial
+run_manual() { # 15: builds the site, and follows the README and both tutorials
     check packages_install book && check side_by_side doc/build -- test/compile/tutorial/run
 }
 

@@ -30,7 +30,7 @@ start_scripts() {
         "$groups"/{levels,large_state,disk_space,repair,large_store,database_faults}.py; do
         python3 -B "$script" --help >/dev/null || return
     done
-    for script in test/servers/{systemd,json_schema,openapi}/run test/compile/tutorial/run \
+    for script in test/servers/{systemd,json_schema,openapi}/run \
         test/released/{upgrade,programs}; do
         "$script" --check || return
     done

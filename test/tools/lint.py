@@ -42,7 +42,7 @@ IN_NAMESPACE = files_matching(
     "example/outbox/", "example/shards/", "example/stock/stock.cpp", "example/stock/stock2.cpp",
     "example/threads/", "test/compile/embedding/node.cpp", "test/fuzz/", "test/library/net/",
     "test/servers/groups/client.cpp", "test/servers/groups/sample.cpp",
-    "test/servers/groups/separate_server.cpp", "example/raw_cluster/")
+    "test/servers/groups/separate_server.cpp", "example/raw_cluster/", "example/tutorial/")
 # These headers are read with the sources: their `counter` conflicts with that of the benchmarks.
 WITH_SOURCES = files_matching("test/library/node/")
 # What must not compile, what old releases wrote, and what is for another system or needs a library

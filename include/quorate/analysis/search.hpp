@@ -27,6 +27,8 @@
 /// every node votes. The search tries the usual systems first: thresholds, the zones as a
 /// hierarchy, and grids. Then it anneals: it changes a tree at random, and keeps a change that is
 /// not much worse. Where the trees without weights are few enough, it tries all of them as well.
+/// That is so for up to six nodes, or nine identical ones. Beyond that, it may miss the best
+/// system: with 16 nodes, it tries only about a thousand.
 namespace quorate::inline v1::analysis {
 
 struct search_options {

@@ -79,6 +79,14 @@ def run_script(script: str, programs: Iterable[str | pathlib.Path] = (),
         return printed
 
 
+def expect_lines(shown: Iterable[str], output: str) -> None:
+    """The output has these lines in this order, where ... stands for any text."""
+    lines = iter(output.splitlines())
+    for line in shown:
+        pattern = ".*".join(map(re.escape, line.split("...")))
+        assert any(re.fullmatch(pattern, each) for each in lines), f"no line {line}:\n{output}"
+
+
 def run_page(page: str, test: str, programs: Iterable[str | pathlib.Path],
              files: Mapping[str, str | pathlib.Path] | None = None, shown_min: int = 0) -> str:
     """Runs `blocks_of(page, test)` as one script, on reserved ports and without using /tmp.
@@ -93,8 +101,5 @@ def run_page(page: str, test: str, programs: Iterable[str | pathlib.Path],
         for name, content in (files or {}).items()})
     shown = re.findall(r"(?m)^# (.*)", script) if shown_min else []
     assert len(shown) >= shown_min, f"{page} shows only {len(shown)} lines of output"
-    lines = iter(output.splitlines())
-    for line in shown:
-        pattern = ".*".join(map(re.escape, line.split("...")))
-        assert any(re.fullmatch(pattern, each) for each in lines), f"no line {line}:\n{output}"
+    expect_lines(shown, output)
     return output
