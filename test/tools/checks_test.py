@@ -9,6 +9,7 @@ import citations
 import layers
 import names
 import parts
+import readme
 import repository
 import structure
 import tidy
@@ -64,6 +65,16 @@ class Rules(unittest.TestCase):
         text = " ".join(f"test/{path}" for path in ("run.", "tools/*.py", "NAME/run", "gone/run"))
         [problem] = citations.check_paths({"a.md": text})
         self.assertIn("gone/run", problem)
+
+    def test_only_the_upgrade_page_and_the_formats_have_history(self) -> None:
+        for text in "As in `9c4148f`.", "Servers of\n0.2 lack it.", "an older version of quorate":
+            self.assertEqual(len(list(readme.check_history("doc/http.md", text))), 1, text)
+            for page in "doc/upgrading_old_releases.md", "doc/formats/wal.md":
+                self.assertEqual(list(readme.check_history(page, text)), [])
+
+    def test_figures_and_output_are_not_history(self) -> None:
+        for text in "before 0.2 s", "1048576", "defaced", "quorate 0.999", "```\n9c4148f\n```":
+            self.assertEqual(list(readme.check_history("doc/http.md", text)), [], text)
 
 
 class Faults(unittest.TestCase):

@@ -8,7 +8,8 @@ builds: its pieces, divided by lines that hold only `// ...`, are whole lines of
 A piece may be indented differently, because a block in a list is. Every link to a file of the
 repository leads to one, and to a heading that it has. The tables of doc/README.md have each page
 once. Each other block of the README follows a line <!-- run by PATH --> that names its test.
-doc/examples.md lists each example."""
+doc/examples.md lists each example. Only the upgrade page and the formats name commits and old
+versions of quorate."""
 import pathlib
 import posixpath
 import re
@@ -17,7 +18,7 @@ import textwrap
 from collections.abc import Iterator
 
 import reference_page
-from repository import ROOT, files_matching, find, pages, report
+from repository import ROOT, blank, files_matching, find, pages, report
 
 INDEX = "doc/README.md"
 PROGRAM = (r"^(?: *<!-- from (?P<source>\S+) -->\n+)?"
@@ -26,6 +27,13 @@ FENCED = re.compile(r"(?m)(?:<!-- run by (?P<test>\S+) -->\n)?"
                     r"^ *```(?P<language>.*)\n(?P<code>(?:.*\n)*?) *```$")
 INDENTED = re.compile(r"(?<=\n\n)(?: {4}.*\n)+")
 GAP = re.compile(r"(?m)^ *// \.\.\.\n")
+MAY_HAVE_HISTORY = files_matching("doc/upgrading_old_releases.md", "doc/formats/")
+# Twelve digits are left to the versions of Go modules, which the speed page names.
+COMMIT = r"(?<![\w./-])(?=\d*[a-f])(?=[a-f]*\d)(?:[0-9a-f]{7,10}|[0-9a-f]{40})\b(?!\.\.\.|-)"
+# A number such as 0.2 is a version only after these words, and without a unit.
+VERSION = (r"(?i)\b(?:quorate|early|late|since|before|versions?|releases?|"
+           r"(?:servers?|nodes?|hosts?|releases?)\s+of)\s+0\.(\d+)\b(?!\s*(?:[mµ]?s\b|%))")
+OLD_QUORATE = r"(?i)\b(?:old|older|earlier|previous)\s+(?:(?:release|version)s?\s+of\s+)?quorate\b"
 
 
 def missing_pieces(shown: str, code: str) -> Iterator[str]:
@@ -103,12 +111,26 @@ def check_examples(text: str) -> Iterator[str]:
             yield f"doc/examples.md: does not list example/{name}"
 
 
+def check_history(page: str, text: str) -> Iterator[str]:
+    if page in MAY_HAVE_HISTORY:
+        return
+    header = (ROOT / "include/quorate/version.hpp").read_text()
+    minor = int(re.findall(r"#define QUORATE_VERSION (\d+)", header)[0]) // 100
+    # Output may show IDs, and a link may say what the upgrade page is about.
+    prose = re.sub(r"\[[^\]]*\]\([./\w]*upgrading_old_releases\.md", blank, FENCED.sub(blank, text))
+    old = [(place, match) for place, match in find(VERSION, page, prose) if int(match[1]) < minor]
+    for place, match in [*find(COMMIT, page, prose), *find(OLD_QUORATE, page, prose), *old]:
+        yield (f"{place}: '{match[0]}' is history: describe the current version, or move the "
+               "remark to doc/upgrading_old_releases.md")
+
+
 def main() -> int:
     texts = pages()
     problems = [*check_readme(texts["README.md"]), *check_index(texts[INDEX]),
                 *check_examples(texts["doc/examples.md"])]
     for page, text in texts.items():
-        problems += [*check_blocks(page, text), *check_links(page, text)]
+        problems += [*check_blocks(page, text), *check_links(page, text),
+                     *check_history(page, text)]
     problems += check_links("doc/reference.md", reference_page.full_page())
     count = sum(len(re.findall(PROGRAM, text, re.M)) for text in texts.values())
     if count == 0:
