@@ -93,7 +93,6 @@ def make(to):
         elif path.suffix == ".md":
             made[page] = book.turn(path).encode()
     made["index.md"] += "".join(navigation()).encode()
-    made["reference.md"] += reference.navigation().encode()
     for page, content in made.items():
         path = to / page
         path.parent.mkdir(parents=True, exist_ok=True)

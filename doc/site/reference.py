@@ -18,6 +18,8 @@ import supported  # noqa: E402
 from names import name_of  # noqa: E402
 from repository import INCLUDE, code_of  # noqa: E402
 
+# Keeps a page out of the navigation, which Sphinx renders anew for every page of the book.
+ORPHAN = "---\norphan: true\n---\n"
 # The definition of a member class, such as `class steady::timer`. It is shown with the outer class.
 MEMBER_CLASS = re.compile(r"(?m)^(class|struct) \w+::")
 
@@ -121,10 +123,4 @@ def page(header: supported.Header) -> str:
 
 def pages() -> dict[str, str]:
     """The text of each page, by its place in the book."""
-    return {page_of(header.path): page(header) for header in headers_with_pages()}
-
-
-def navigation() -> str:
-    """What makes these pages the children of doc/reference.md."""
-    places = (page_of(header.path) for header in headers_with_pages())
-    return "\n```{toctree}\n:hidden:\n\n" + "\n".join(places) + "\n```\n"
+    return {page_of(header.path): ORPHAN + page(header) for header in headers_with_pages()}
