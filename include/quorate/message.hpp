@@ -86,11 +86,15 @@ struct append_reply {
     bool accepted = false;
     log_index matched;  ///< accepted: prev + count of that request, never "my last index" (Z17)
     /// rejected: the last entry here that may still agree. The leader looks there next; it is never
-    /// a match (Z18).
+    /// a match (Z18). accepted: `lazy_hint` or none.
     log_id hint;
     /// accepted: the follower has arrived, durably, so it may campaign (Z67).
     bool arrived = false;
     start_number repairs{};  ///< the follower's, if it repairs its log
+
+    /// Nobody reads at the follower, so it needs no message that only has a new commit index.
+    static constexpr log_id lazy_hint{{}, {1}};
+
     friend bool operator==(append_reply const&, append_reply const&) = default;
 };
 

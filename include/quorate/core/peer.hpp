@@ -111,6 +111,7 @@ struct peer {
     bool is_full = false;  ///< its disk is full, whether or not a quorum needs it
     /// It is known to be dead, until it answers again. Only noted with witnesses (witness.hpp).
     bool is_down = false;
+    bool is_lazy = false;  ///< nobody reads there (lazy_commit.hpp)
     /// Refusals that led nowhere since `match` last rose; at most refusals_max.
     std::uint8_t refusals = 0;
     /// Of the newest run of it that said so; none if none did.

@@ -18,7 +18,9 @@
 #include <quorate/core/full_disks.hpp>
 #include <quorate/core/installation.hpp>
 #include <quorate/core/invariants.hpp>
+#include <quorate/core/lazy_commit.hpp>
 #include <quorate/core/lease.hpp>
+#include <quorate/core/linger.hpp>
 #include <quorate/core/office.hpp>
 #include <quorate/core/read_index.hpp>
 #include <quorate/core/replication.hpp>
@@ -120,7 +122,7 @@ public:
     }
 
     /// Time passed. Must be called at `deadline()` or soon after it; an earlier call does no harm.
-    void tick(instant now, effects& out) {
+    void tick(instant now, effects& out, [[maybe_unused]] timer_hints hints = {}) {
         checked_step const step{s_};
         s_.now = now;
         expire_asked_reads(s_, out);
@@ -133,7 +135,8 @@ public:
         }
         if constexpr (Rests) {
             auto* const l = std::get_if<core::leader>(&s_.office);
-            if (l && l->heartbeat_at <= now) plan_rest(s_, *l);
+            if (l) postpone_heartbeat(s_, *l, hints);
+            if (l && l->heartbeat_at <= now && !lingers(s_, *l, hints)) plan_rest(s_, *l);
             if (!l && campaign_at() <= now) plan_campaign(s_, out);
         }
         if (auto* l = std::get_if<core::leader>(&s_.office)) {
@@ -144,6 +147,8 @@ public:
         } else if (campaign_at() <= now) {
             on_election_timer(s_, out);
         }
+        if constexpr (Rests)  // again, so that the timer does not expire only to be postponed
+            if (auto* l = std::get_if<core::leader>(&s_.office)) postpone_heartbeat(s_, *l, hints);
         if (auto* c = std::get_if<candidate>(&s_.office); c && c->ask_at <= now)
             ask_for_votes(s_, *c, out);
     }
@@ -160,7 +165,11 @@ public:
         if constexpr (Rests)
             if (is_woken_by(s_, m)) core::wake(s_, out);
         dispatch(m, entries, out);
-        if constexpr (Rests) rest_after(s_, m, out);
+        if constexpr (Rests) {
+            rest_after(s_, m, out);
+            note_reader(s_, m);
+            mark_if_lazy(s_, out);
+        }
     }
 
     /// Appends `count` commands to the leader's log and asks for the write `append_entries`. Gives
@@ -173,6 +182,7 @@ public:
         if (!std::holds_alternative<core::leader>(s_.office))
             return {{}, leader() ? errc::not_leader : errc::no_leader};
         if (s_.transfer) return {{}, errc::transfer_in_progress};
+        if constexpr (Rests) note_write(s_, std::get<core::leader>(s_.office));
         auto const first = next(s_.log.last_index());
         s_.log.append(s_.ballot.term, count);
         ask_write(s_, out, writes::append_entries{first, count, s_.ballot.term});
@@ -299,6 +309,7 @@ public:
             if (m.to == s_.self) dispatch(m, {}, out);
             else out.messages.push_back(m);
         }
+        if constexpr (Rests) mark_if_lazy(s_, out);
     }
 
     /// The state machine of this node has applied the log up to `upto`. Precondition: that
@@ -357,6 +368,19 @@ public:
         checked_step const step{s_};
         s_.now = now;
         core::wake(s_, out);
+    }
+    /// Somebody reads at this node: for so many election timeouts, its leader should send each new
+    /// commit index at once (lazy_commit.hpp). This wakes neither node.
+    void want_commits(int timeouts, instant now, effects& out)
+        requires Rests
+    {
+        core::want_commits(s_, after_timeouts(s_, now, timeouts), out);
+    }
+    /// A leader sends its commit index to the lazy followers now.
+    void flush_commit(effects& out)
+        requires Rests
+    {
+        if (auto* l = std::get_if<core::leader>(&s_.office)) core::flush_commit(s_, *l, out);
     }
     /// A handshake with `node` has succeeded, whichever side dialled.
     void session_began(node_id node, instant now, effects& out)
@@ -524,6 +548,7 @@ public:
         if (auto* l = std::get_if<core::leader>(&s_.office)) go_on_with_change(s_, *l, out);
         if (auto* l = std::get_if<core::leader>(&s_.office))
             core::replicate(s_, *l, commit_may_wait, out);
+        if constexpr (Rests) resume_heartbeats(s_);
     }
 
     role current_role() const {

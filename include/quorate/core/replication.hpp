@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/core/commit.hpp>
+#include <quorate/core/lazy_commit.hpp>
 #include <quorate/core/read_index.hpp>
 #include <quorate/core/repair.hpp>
 #include <quorate/core/stall.hpp>
@@ -107,6 +108,16 @@ void send_commit(state<Rules>& s, leader& l, std::size_t at, effects& out) {
     else send_heartbeat(s, l, at, out);
 }
 
+/// See raft::flush_commit().
+template <class Rules>
+void flush_commit(state<Rules>& s, leader& l, effects& out) {
+    for (std::size_t at = 0; at < l.peers.size(); ++at) {
+        auto const& p = l.peers[at];
+        if (p.is_lazy && p.mode == peer_mode::replicate && p.told_commit < commit_for(s, p))
+            send_commit(s, l, at, out);
+    }
+}
+
 /// Asks for as many entries as the follower's window allows. If there are none to send, and the
 /// follower should know a higher commit index, it is told, unless that may wait.
 template <class Rules>
@@ -124,7 +135,7 @@ void replicate_to(state<Rules>& s, leader& l, std::size_t at, bool commit_may_wa
                                     s.options.inflight_bytes_max - p.inflight.bytes());
         out.loads.push_back({s.voters.members()[at], s.ballot.term, p.session, p.next,
                              static_cast<std::uint32_t>(entries), bytes});
-    } else if (p.told_commit < commit_for(s, p)) {
+    } else if (p.told_commit < commit_for(s, p) && !defers_commit(s, l, p)) {
         if (commit_may_wait) out.commit_waits = true;
         else send_commit(s, l, at, out);
     }
@@ -169,7 +180,7 @@ std::optional<message> on_loaded(state<Rules>& s, leader& l, load_request const&
 /// The heartbeat timer ran out: says who leads, and repairs what was lost. A peer that has answered
 /// no append since the timer ran last is asked again where both logs agree. If a request was lost,
 /// or the last of several, the peer refuses, and its refusal starts a probe. Only this timer
-/// repairs, so nothing may put it off. Rounds of reads may follow each other for ever; if they put
+/// repairs, so reads must not delay it. Rounds of reads may follow each other for ever; if they put
 /// it off, a follower whose connection broke once would get no entry any more
 /// (rule: only-the-timer-mends).
 template <class Rules>
@@ -242,6 +253,7 @@ void on_accepted(state<Rules>& s, leader& l, peer& p, messages::append_reply con
     s.voters.note_rise(l.match_gate, position_of(l, p), p.match.value);
     if (p.receives.at && s.snapshot.at.index <= p.match) p.receives = {};
     p.inflight.release(p.match);
+    if constexpr (can_rest<Rules>) p.is_lazy = answer.hint == messages::append_reply::lazy_hint;
     p.arrived = p.arrived || answer.arrived;
     p.repairs = p.repairs && answer.repairs;
     bool const agrees = p.mode == peer_mode::snapshot ? s.log.base().index <= p.match

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <quorate/core/effects.hpp>
 #include <quorate/core/election.hpp>
+#include <quorate/core/lazy_commit.hpp>
 #include <quorate/core/office.hpp>
 #include <quorate/core/release.hpp>
 #include <quorate/core/replication.hpp>
@@ -111,6 +112,7 @@ void wake_leader(state<Rules>& s, leader& l) {
         l.heartbeat_at = std::min(l.heartbeat_at, s.now + s.options.heartbeat_interval);
         restart_quorum_check(s, l, s.now + s.options.election_timeout);
         l.machine = {s.now, s.commit};  // (rule: rest-is-not-a-stall)
+        s.rest.contact_at = s.now;
     }
     end_rest(s);
 }
@@ -156,6 +158,7 @@ void plan_rest(state<Rules>& s, leader& l) {
     if (s.rest.phase == rest_phase::announced) return;  // the same round is repeated
     if (is_resting(s)) s.rest.until = next_rest_heartbeat(s);
     else s.rest.phase = rest_phase::announced;
+    s.rest.contact_at = s.now;
     s.rest.round = ++l.round;
     l.round_gate = {};
 }
@@ -293,6 +296,7 @@ bool is_better_candidate(state<Rules> const& s, member_id asker, log_id last) {
 /// is the better candidate. Otherwise a minority would keep itself awake.
 template <class Rules>
 bool is_woken_by(state<Rules> const& s, message const& m) {
+    if (is_commit_request(m)) return false;
     if (auto const* const l = std::get_if<leader>(&s.office))
         return s.rest.phase != rest_phase::awake && !is_expected_answer(s, *l, m) &&
                !is_late_acknowledgement(s, *l, m) && !is_repeated_acknowledgement(s, *l, m);

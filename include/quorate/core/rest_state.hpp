@@ -25,9 +25,15 @@ struct rest_state {
     rest_phase phase = rest_phase::awake;
     std::uint8_t pre_votes = 0;  ///< begun since the node was last woken
     bool has_retried = false;    ///< a leader has repeated its requests to slow members
+    bool is_busy = false;        ///< a leader's last two writes were close together (linger.hpp)
+    bool was_lazy = false;       ///< the leader may take this follower for lazy (lazy_commit.hpp)
     std::uint64_t round = 0;     ///< of the heartbeats that announce rest; 0 if they do not
     /// When the long timer expires, if the node is resting or paused.
     instant until = instant::min();
+    instant written_at = instant::min();  ///< when a leader last appended commands
+    /// When a leader last woke, announced rest, or made a write that all members have acknowledged.
+    instant contact_at = instant::min();
+    instant readers_until = instant::min();  ///< a follower is not lazy before this time
     friend bool operator==(rest_state const&, rest_state const&) = default;
 };
 /// Takes its place in a node that never rests.
@@ -52,7 +58,13 @@ bool is_resting(state<Rules> const& s) {
 /// Returns to the short timers. The caller sets them.
 template <class Rules>
 void end_rest(state<Rules>& s) {
-    if constexpr (can_rest<Rules>) s.rest = {};
+    if constexpr (can_rest<Rules>) {
+        s.rest.phase = rest_phase::awake;
+        s.rest.pre_votes = 0;
+        s.rest.has_retried = false;
+        s.rest.round = 0;
+        s.rest.until = instant::min();
+    }
 }
 
 }  // namespace quorate::inline v1::core

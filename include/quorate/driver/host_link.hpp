@@ -30,10 +30,14 @@ struct host_link {
     static constexpr bool queues_sends = requires(Endpoint& e) { e.is_snapshot_queued(node_id{}); };
     static constexpr bool ages_writes = requires(Endpoint& e) { e.on_writes_begun(1U); };
     static constexpr bool budgets_links = requires(Endpoint& e) { e.take_room(node_id{}); };
+    static constexpr bool hints_timers = requires(Endpoint& e) {
+        e.may_linger();
+        e.distance_to(node_id{});
+    };
     /// A host asserts this, so that renaming a function cannot disable it.
-    static constexpr bool is_complete = watches_peers && counts_exposure && gives_turns &&
-                                        paces_retries && counts_pulses && knows_space &&
-                                        times_disks && queues_sends && ages_writes && budgets_links;
+    static constexpr bool is_complete =
+        watches_peers && counts_exposure && gives_turns && paces_retries && counts_pulses &&
+        knows_space && times_disks && queues_sends && ages_writes && budgets_links && hints_timers;
 
     Endpoint* endpoint;  ///< null unless the node listens
 
@@ -71,6 +75,16 @@ struct host_link {
 
     bool may_wake() const { return !endpoint || endpoint->may_wake(); }
     bool may_write() const { return !endpoint || endpoint->may_write(); }
+    bool may_linger() const {
+        if constexpr (hints_timers) return endpoint && endpoint->may_linger();
+        else return false;
+    }
+    /// The round trip to that host; zero if unknown.
+    duration distance_to([[maybe_unused]] node_id id) const {
+        if constexpr (hints_timers)
+            if (endpoint) return endpoint->distance_to(id);
+        return {};
+    }
     /// Whether a stamp may wake this node, or an urgent write may pass although `may_wake` or
     /// `may_write` says no.
     bool take_urgent_turn([[maybe_unused]] bool is_stamp) const {

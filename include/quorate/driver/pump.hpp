@@ -206,6 +206,12 @@ public:
     {
         step([&](auto& raft, auto& effects) { raft.wake(now(), effects); });
     }
+    /// See raft::want_commits().
+    void want_commits([[maybe_unused]] int timeouts) {
+        if constexpr (rests)
+            if (works())
+                step([&](auto& raft, auto& out) { raft.want_commits(timeouts, now(), out); });
+    }
 
     void defer_preference(member_id who, instant until) { raft_->defer_preference(who, until); }
     bool is_full(node_id id) { return disk_level::full <= waiters_.disk_level_of(id); }
@@ -251,7 +257,7 @@ public:
             if (now() < disk_.deadline() && (!for_watcher || is_quiet)) disk_.want_mark();
         }
         if (now() < raft_->deadline()) return;
-        step([&](auto& raft, auto& effects) { raft.tick(now(), effects); });
+        step([&](auto& raft, auto& effects) { raft.tick(now(), effects, timer_hints()); });
     }
 
     /// The core's writes up to this one are durable.
@@ -270,6 +276,11 @@ public:
     }
     /// The state machine has applied the log up to here.
     void on_applied(log_index upto) { raft_->applied(upto); }
+    /// A deadline has fired, and is due at lazy followers too (rule: readers-get-commits-at-once).
+    void flush_commit() {
+        if constexpr (rests)
+            if (works()) step([](auto& raft, auto& effects) { raft.flush_commit(effects); });
+    }
 
     /// Any other input: calls `f(core, effects)`, obeys the effects, and gives what `f` gave.
     template <class F>
@@ -324,6 +335,15 @@ private:
     static constexpr bool shares_links = rests && log_stores::log_sharer<store_type> &&
                                          decltype(std::declval<Network&>().host())::budgets_links;
 
+    core::timer_hints timer_hints() {
+        core::timer_hints hints;
+        if constexpr (rests) {
+            hints.may_linger = network_.host().may_linger();
+            for (member_id const m : raft_->state().voters.members())
+                hints.round_trip = std::max(hints.round_trip, network_.host().distance_to(m.id));
+        }
+        return hints;
+    }
     /// Null unless this node leads that member.
     core::peer const* peer_of(node_id id) const {
         auto const* const l = works() ? std::get_if<core::leader>(&raft_->state().office) : nullptr;

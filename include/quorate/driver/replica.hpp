@@ -324,9 +324,22 @@ private:
     void on_request(requests::changes& r) {
         if (options_.witness) return complete(r.op, refused_by_witness(), applied_entries{});
         if (!conductor_.runs()) return complete(r.op, conductor_.why_not(), applied_entries{});
+        pump_.want_commits(core::reader_timeouts);
         waiters_.watch(std::move(r), *pump_.raft());
     }
-    void on_request(requests::wait& r) { status_waiters_.add(std::move(r)); }
+    void on_request(requests::wait& r) {
+        status_waiters_.add(std::move(r));
+        note_readers();
+    }
+    /// Calls that still wait need the next commit index (rule: readers-get-commits-at-once).
+    void note_readers() {
+        if constexpr (pump_type::rests) {
+            if (!is_open()) return;
+            if (!waiters_.watchers.empty() || waiters_.reads->awaits_positions())
+                pump_.want_commits(core::reader_timeouts);
+            else if (status_waiters_.awaits_commits()) pump_.want_commits(1);
+        }
+    }
     void on_request(requests::warn& r) {
         if (conductor_.runs())
             says_.tell(events::notice{
@@ -346,6 +359,7 @@ private:
             waiters_.on_heartbeat_reply(p.message.from, *reply, *pump_.raft());
         if (!p.entries.empty() && must_compact_first()) return;
         report_full_disk(p.message);
+        if (std::holds_alternative<messages::append>(p.message.body)) note_readers();
         if (p.message.is_about_forwarding()) waiters_.on_parcel(std::move(p), *pump_.raft());
         else if (p.message.is_about_chunk()) snapshots_.on_parcel(std::move(p));
         else pump_.on_parcel(p);
@@ -469,6 +483,7 @@ private:
         auto const unneeded = waiters_.watchers.were_used() ? log_index{} : raft.held_by_all();
         if (auto bad = machine_.end(*waiters_.reads, unneeded)) pump_.fail(std::move(bad));
         pump_.on_applied(machine_.applied());
+        if (is_open() && before < machine_.time().last_fired()) pump_.flush_commit();
         waiters_.tell_watchers(raft);
         if constexpr (events::heard_by<observer_type, events::applied>)
             if (before != machine_.applied())

@@ -356,6 +356,8 @@ public:
     bool may_wake() {
         return budget_.admits_caller(settings_.clock.now() - tick_at_, backlog_.is_full());
     }
+    bool may_linger() const { return budget_.admits_lingering(); }
+    duration distance_to(node_id id) const { return distances_.to(id); }
     bool take_urgent_turn(bool is_stamp) {
         auto const now = settings_.clock.now();
         return budget_.take_urgent_turn(now, is_stamp, now - tick_at_);

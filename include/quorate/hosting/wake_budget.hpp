@@ -51,6 +51,8 @@ public:
         bool const is_late = is_timer_late(overdue);
         return awake_ < (is_late || has_backlog ? std::max(1U, awake_max_ / 16) : awake_max_);
     }
+    /// Whether a busy group may stay awake for its next write. It must not crowd out callers.
+    bool admits_lingering() const { return awake_ <= awake_max_ / 2; }
     bool is_timer_late(duration overdue) const {
         return heartbeat_interval_ < std::max(delay_, overdue);
     }

@@ -3,18 +3,29 @@
 #ifndef QUORATE_DRIVER_WAITERS_STATUS_WAITERS_HPP
 #define QUORATE_DRIVER_WAITERS_STATUS_WAITERS_HPP
 
+#include <algorithm>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/driver/waiters/waiting_calls.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/node/office.hpp>
 #include <quorate/node/status.hpp>
+#include <quorate/node/until.hpp>
 
 namespace quorate::inline v1::driver {
 
 /// The callers that wait until the status says something.
 class status_waiters : public waiting_calls<requests::wait, node_status, 1024> {
 public:
+    /// Whether a condition may depend on a follower's commit index.
+    bool awaits_commits() const {
+        return std::ranges::any_of(all(), [](requests::wait const& w) {
+            auto const holds = w.until.holds;
+            return holds != until::stopped.holds && holds != until::leading.holds &&
+                   holds != until::in_office.holds;
+        });
+    }
     /// Completes all whose condition holds. A node that has stopped changes no more, so all others
     /// end with not_running then.
     void look(node_status const& now) {

@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/core/lazy_commit.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine_lane.hpp>
@@ -86,6 +87,7 @@ public:
         // an index is known that covers it (rule: seen-before-told).
         if (writes->has_unplaced()) pump.ask_index(writes->place_by(reads->next_token()));
         if (g.has_conditions) {
+            pump.want_commits(core::reader_timeouts);
             bound(g.reads);
             reads->take_conditional(g.reads, network_.cluster(), options_.core.election_timeout);
         }
@@ -93,6 +95,8 @@ public:
         fail_if_removed(raft);
         if constexpr (requires { pump.wake(); }) wake_or_refuse(g, pump);
         seek_leader(g, raft);
+        // The caller of a forwarded write may read it here next.
+        if (!g.writes.empty() && raft.current_role() != role::leader) pump.want_commits(1);
         if (raft.current_role() == role::leader) propose(g, pump);
         else forward(g, raft);
         if (time().stamp_at() <= now_) stamp_if_due(pump);
