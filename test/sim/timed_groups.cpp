@@ -380,4 +380,15 @@ BOOST_AUTO_TEST_CASE(a_full_host_takes_renewals_and_a_stamp_each_heartbeat_inter
     BOOST_TEST((f.write(g, ordinary) == errc::host_full));
 }
 
+// (rule: readers-get-commits-at-once)
+BOOST_AUTO_TEST_CASE(a_deadline_fires_on_time_at_followers_without_readers) {
+    lock_fleet f{hosts(3)};
+    auto& g = f.group();
+    auto const end = f.acquire(g, 5s);
+    f.expect_expiry(g, end, end + commit_time);
+    f.run_for(commit_time);
+    for (std::size_t const n : {2U, 3U})
+        BOOST_TEST(g.status(n).applied.value == g.status(1).last_index.value);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -32,6 +32,10 @@ public:
         armed_ = at;
         timer_->async_wait(at, std::move(handler));
     }
+    /// Lets the next `set` replace a wait that ends before `at`.
+    void forget_before(instant at) {
+        if (armed_ < at && at != instant::max()) armed_ = instant::max();
+    }
     void fired() { armed_ = instant::max(); }
     void close() {
         timer_.reset();

@@ -323,6 +323,9 @@ template <class Policies>
 void running_engine<Policies>::set_alarm() {
     if (!replica_.is_open() && replica_.deadline() == instant::max()) return alarm_.close();
     if (!alarm_.is_open()) alarm_.open(options_.clock, link_.strand());
+    // A short timer that expired at rest would allocate the buffers again.
+    if constexpr (rules_of<Policies>::rests)
+        if (replica_.is_idle()) alarm_.forget_before(replica_.deadline());
     alarm_.set(replica_.deadline(), [self = pointer{this}] {
         self->alarm_.fired();
         self->run_batch([&] { self->replica_.on_timer(); });

@@ -114,6 +114,9 @@ public:
     /// All that happens in one batch happens at one time. `is_scheduled`: `run_batch` has asked
     /// for it.
     void begin_batch(instant now, bool is_scheduled) {
+        // Only the simulator's observer counts batches.
+        if constexpr (requires { options_.observer.inner.on_replica_batch(); })
+            options_.observer.inner.on_replica_batch();
         pump_.begin_batch(now, is_scheduled);
         waiters_.begin_batch(now);
         if (keeps_time()) machine_.time().begin_batch(pump_.view());

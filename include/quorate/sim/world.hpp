@@ -87,7 +87,8 @@ struct process {
     duration cost_per_look{};
     /// When each thread of its disk executor is free. Empty: each job has a thread of its own.
     std::vector<instant> disk_threads{};
-    bool is_foreign = false;  ///< its node is not of the cluster that the oracles judge
+    bool is_foreign = false;            ///< its node is not of the cluster that the oracles judge
+    std::uint64_t replica_batches = 0;  ///< that the replicas of its host have run
 
     /// Whether the oracles are told what it does.
     bool is_observed() const { return !dead && !is_foreign; }

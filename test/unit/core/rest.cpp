@@ -10,12 +10,12 @@
 #include <quorate/core/rest_state.hpp>
 #include <type_traits>
 #include <variant>
-#include <vector>
 #include "resting_group.hpp"
 
 BOOST_AUTO_TEST_SUITE(core_rest)
 
 using namespace quorate;
+using test::idle_group;
 using test::resting_group;
 
 namespace {
@@ -28,42 +28,6 @@ constexpr duration timeout = resting_group::timeout;
 constexpr duration beat = resting_group::beat;
 
 static_assert(std::is_empty_v<core::rest_state_of<core::rules<flexible, sequential_terms>>>);
-
-/// A group that has rested for a while. `first` and `second` follow `head`.
-struct idle_group : resting_group {
-    id head = 0;
-    id first = 0;
-    id second = 0;
-
-    explicit idle_group(shape const& s = {}) : resting_group{s} {
-        run(20 * timeout);
-        BOOST_REQUIRE(rests());
-        head = leader();
-        first = head % s.voters + 1;
-        second = first % s.voters + 1;
-        sent = timers = pre_votes = 0;
-    }
-    bool comes_to_rest(duration most = 2 * beat) {
-        return until(most, [this] { return rests(); });
-    }
-    bool has_leader_within(duration most) {
-        return until(most, [this] { return leader() != 0; });
-    }
-    /// Tells the leader that only this member has a slow disk.
-    void mark_slow(id slow) {
-        feed(head, [&](core_type& c, effects&) {
-            c.note_slow_disks([slow](node_id n) { return n.value == slow; }, now);
-        });
-    }
-    void remove(id gone) {
-        std::vector<id> voters;
-        for (id n = 1; n <= size(); ++n)
-            if (n != gone) voters.push_back(n);
-        feed(head, [&](core_type& c, effects& out) {
-            BOOST_REQUIRE(!c.change(electorate(voters), now, out));
-        });
-    }
-};
 
 }  // namespace
 
@@ -78,6 +42,8 @@ BOOST_AUTO_TEST_CASE(an_idle_group_has_one_timer_in_sixty_timeouts_and_stays_at_
 
 BOOST_AUTO_TEST_CASE(the_answer_to_a_commit_index_does_not_delay_the_rest) {
     idle_group g;
+    for (id const n : {g.first, g.second}) g.want_commits(n);
+    g.sent = 0;
     g.wake(g.head);
     g.run(beat - std::chrono::milliseconds{3});  // the timer runs while the commit index travels
     g.propose(g.head);
@@ -89,6 +55,8 @@ BOOST_AUTO_TEST_CASE(a_member_with_a_slow_disk_gets_no_empty_append) {
     idle_group g;
     g.at(g.second).syncs = false;
     g.mark_slow(g.second);
+    for (id const n : {g.first, g.second}) g.want_commits(n);
+    g.sent = 0;
     g.propose(g.head);
     g.run(beat / 2);
     BOOST_TEST(g.sent == 4U + 1);
@@ -539,7 +507,7 @@ void disturb(resting_group& g) {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(after_random_faults_a_write_commits_and_the_group_rests_again) {
-    for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 60; ++seed) {
         BOOST_TEST_INFO_SCOPE("seed " << seed);
         resting_group g{{.voters = seed % 2 == 0 ? 3U : 5U,
                          .learners = seed % 5 == 0 ? 1U : 0U,
@@ -548,6 +516,7 @@ BOOST_AUTO_TEST_CASE(after_random_faults_a_write_commits_and_the_group_rests_aga
                          .lease = seed % 4 < 2 ? timeout / 2 : duration{},
                          .seed = seed}};
         g.is_lossy = true;
+        if (20 < seed) g.hints = {static_cast<int>(seed % 4) * beat, true};
         for (int i = 0; i < 40; ++i) disturb(g);
         g.is_lossy = false;
         for (id a = 1; a <= g.size(); ++a) {

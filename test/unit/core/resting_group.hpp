@@ -22,7 +22,7 @@
 namespace test {
 
 /// One group of cores that rest, in virtual time. Nodes have the ids 1, 2, and so on. Disks and
-/// machines take no time, and a message takes a millisecond. Both ends of a link are told at once
+/// machines take no time, and a message takes `latency`. Both ends of a link are told at once
 /// when it breaks or returns. Every input checks election safety and the committed log.
 class resting_group {
 public:
@@ -65,6 +65,8 @@ public:
     bool has_stalled = false;
     bool is_lossy = false;  ///< some messages are lost or late
     std::function<bool(quorate::message const&)> drops;
+    duration latency = std::chrono::milliseconds{1};
+    quorate::core::timer_hints hints;
 
     explicit resting_group(shape const& s) : shape_{s}, nodes_(s.voters + s.learners) {
         quorate::membership::configuration<quorum> first;
@@ -142,6 +144,9 @@ public:
     }
     void wake(id n) {
         feed(n, [this](core_type& c, effects& out) { c.wake(now, out); });
+    }
+    void want_commits(id n) {
+        feed(n, [this](core_type& c, effects& out) { c.want_commits(10, now, out); });
     }
     void propose(id n) {
         feed(n, [this](core_type& c, effects& out) { c.propose(1, now, out); });
@@ -259,7 +264,7 @@ private:
         if ((drops && drops(m)) || !is_linked(m.from.id.value, m.to.id.value)) return;
         if (is_lossy && below(20) == 0) return;
         auto const delay = is_lossy && below(10) == 0 ? below(300) : 0;
-        mail_.emplace(now + std::chrono::milliseconds{1 + delay}, std::move(l));
+        mail_.emplace(now + latency + std::chrono::milliseconds{delay}, std::move(l));
     }
     void obey(id n, effects const& out) {
         require(out.fatal == quorate::errc::ok, "a core has found a contradiction");
@@ -303,7 +308,7 @@ private:
         if (end < first) return false;
         if (due != 0) {
             require(++timers < 1'000'000, "a timer fires without end");
-            feed(due, [this](core_type& c, effects& out) { c.tick(now, out); });
+            feed(due, [this](core_type& c, effects& out) { c.tick(now, out, hints); });
             return true;
         }
         auto const l = std::move(mail_.extract(mail_.begin()).mapped());
@@ -320,6 +325,42 @@ private:
     std::map<quorate::term, id> leaders_;
     std::vector<quorate::term> committed_;
     std::uint64_t token_ = 0;
+};
+
+/// A group that has rested for a while. `first` and `second` follow `head`.
+struct idle_group : resting_group {
+    id head = 0;
+    id first = 0;
+    id second = 0;
+
+    explicit idle_group(shape const& s = {}) : resting_group{s} {
+        run(20 * timeout);
+        BOOST_REQUIRE(rests());
+        head = leader();
+        first = head % s.voters + 1;
+        second = first % s.voters + 1;
+        sent = timers = pre_votes = 0;
+    }
+    bool comes_to_rest(duration most = 2 * beat) {
+        return until(most, [this] { return rests(); });
+    }
+    bool has_leader_within(duration most) {
+        return until(most, [this] { return leader() != 0; });
+    }
+    /// Tells the leader that only this member has a slow disk.
+    void mark_slow(id slow) {
+        feed(head, [&](core_type& c, effects&) {
+            c.note_slow_disks([slow](quorate::node_id n) { return n.value == slow; }, now);
+        });
+    }
+    void remove(id gone) {
+        std::vector<id> voters;
+        for (id n = 1; n <= size(); ++n)
+            if (n != gone) voters.push_back(n);
+        feed(head, [&](core_type& c, effects& out) {
+            BOOST_REQUIRE(!c.change(electorate(voters), now, out));
+        });
+    }
 };
 
 }  // namespace test

@@ -110,4 +110,12 @@ BOOST_AUTO_TEST_CASE(urgent_turns_come_at_the_rate_of_wakes_and_stamps_leave_som
     BOOST_TEST(turns(1h, false) == 201);  // nothing is saved up
 }
 
+BOOST_AUTO_TEST_CASE(groups_linger_only_while_at_most_half_of_the_limit_is_awake) {
+    quorate::hosting::wake_budget budget{100, 8, std::chrono::milliseconds{100}};
+    for (int i = 0; i < 4; ++i) budget.on_woken();
+    BOOST_TEST(budget.admits_lingering());
+    budget.on_woken();
+    BOOST_TEST(!budget.admits_lingering());
+}
+
 BOOST_AUTO_TEST_SUITE_END()

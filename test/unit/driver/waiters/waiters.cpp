@@ -303,6 +303,7 @@ struct paused_pump {
     failure bad() const { return {}; }
     void ask_index(std::uint64_t) { BOOST_ERROR("there is no leader to ask"); }
     errc append(auto, auto) { return errc::no_leader; }
+    static void want_commits(int) {}
     void wake() {
         core::effects out;
         node.wake({}, out);
