@@ -26,7 +26,7 @@ enum class replica_fate : std::uint8_t { keep, restart, drop };
 
 /// The host may stop a node that is no member any more. A leader first hands over by itself.
 inline constexpr condition has_left_its_group{
-    [](node_status const& s, std::uint64_t) { return s.removed && !s.is_leader(); }};
+    [](node_status const& s, std::uint64_t) { return s.removed && !s.is_leader(); }, 0, false};
 
 inline constexpr condition is_in_its_group{
     [](node_status const& s, std::uint64_t) { return !has_left_its_group.holds(s, 0); }};

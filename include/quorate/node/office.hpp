@@ -29,9 +29,8 @@ namespace until {
 /// This node leads, and has applied all that was committed before. `leading` holds sooner: a job
 /// that an earlier leader has done, and that is not applied here yet, would be done again
 /// (rule: office-begins-with-all-applied).
-inline constexpr condition in_office{[](node_status const& s, std::uint64_t) {
-    return s.is_leader() && static_cast<bool>(s.office_began);
-}};
+inline constexpr condition in_office{
+    [](node_status const& s, std::uint64_t) { return s.is_leader() && s.office_began; }, 0, false};
 /// The office is over, as soon as this node knows it: it need not know who leads next.
 constexpr condition over(office const& o) {
     return {[](node_status const& s, std::uint64_t term) {

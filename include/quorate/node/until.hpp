@@ -15,6 +15,9 @@ namespace quorate::inline v1 {
 struct condition {
     bool (*holds)(node_status const& status, std::uint64_t number);
     std::uint64_t number = 0;  ///< what `holds` is called with
+    /// May be false if `holds` reads only the run state, the leadership and the membership. A
+    /// host's replica then neither calls it for each write, nor asks for prompt commit indexes.
+    bool depends_on_writes = true;
 };
 
 /// `co_await node.async_wait(quorate::until::leader_known, token)`
@@ -27,13 +30,13 @@ namespace until {
 /// This node knows who leads: writes and reads can begin here. Another node may know it later, so
 /// wait at the one that you ask.
 inline constexpr condition leader_known{
-    [](node_status const& s, std::uint64_t) { return static_cast<bool>(s.leader); }};
+    [](node_status const& s, std::uint64_t) { return static_cast<bool>(s.leader); }, 0, false};
 /// This node leads.
 inline constexpr condition leading{
-    [](node_status const& s, std::uint64_t) { return s.is_leader(); }};
+    [](node_status const& s, std::uint64_t) { return s.is_leader(); }, 0, false};
 /// The node has stopped, by `async_stop` or by itself; `node_status::failure` says why.
 inline constexpr condition stopped{
-    [](node_status const& s, std::uint64_t) { return s.state == run_state::stopped; }};
+    [](node_status const& s, std::uint64_t) { return s.state == run_state::stopped; }, 0, false};
 /// This node has applied the log up to this index.
 constexpr condition applied(log_index at) {
     return {[](node_status const& s, std::uint64_t n) { return n <= s.applied.value; }, at.value};

@@ -3,29 +3,25 @@
 #ifndef QUORATE_DRIVER_WAITERS_STATUS_WAITERS_HPP
 #define QUORATE_DRIVER_WAITERS_STATUS_WAITERS_HPP
 
-#include <algorithm>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/driver/waiters/waiting_calls.hpp>
 #include <quorate/error_category.hpp>
-#include <quorate/node/office.hpp>
 #include <quorate/node/status.hpp>
-#include <quorate/node/until.hpp>
+#include <utility>
 
 namespace quorate::inline v1::driver {
 
 /// The callers that wait until the status says something.
 class status_waiters : public waiting_calls<requests::wait, node_status, 1024> {
 public:
-    /// Whether a condition may depend on a follower's commit index.
-    bool awaits_commits() const {
-        return std::ranges::any_of(all(), [](requests::wait const& w) {
-            auto const holds = w.until.holds;
-            return holds != until::stopped.holds && holds != until::leading.holds &&
-                   holds != until::in_office.holds;
-        });
+    void add(requests::wait w) {
+        awaits_commits_ = awaits_commits_ || w.until.depends_on_writes;
+        waiting_calls::add(std::move(w));
     }
+    /// Whether a condition may depend on the commit index.
+    bool awaits_commits() const { return awaits_commits_; }
     /// Completes all whose condition holds. A node that has stopped changes no more, so all others
     /// end with not_running then.
     void look(node_status const& now) {
@@ -35,7 +31,12 @@ public:
             complete(w.op, holds ? error_code{} : not_running(now.failure), node_status{now});
             return true;
         });
+        awaits_commits_ = false;
+        for (auto const& w : all()) awaits_commits_ = awaits_commits_ || w.until.depends_on_writes;
     }
+
+private:
+    bool awaits_commits_ = false;
 };
 
 }  // namespace quorate::inline v1::driver
