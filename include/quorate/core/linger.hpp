@@ -25,10 +25,10 @@ struct timer_hints {
     bool may_linger = false;  ///< the host has room for groups that stay awake
 };
 
-/// The longest time without a message to a follower, which is the longest valid heartbeat interval.
+/// The longest time without a message to a follower. It would be a valid heartbeat interval.
 template <class Rules>
 duration linger_time(state<Rules> const& s) {
-    return s.options.election_timeout / 3;
+    return std::min(s.options.election_timeout / 3, 4 * s.options.heartbeat_interval);
 }
 
 template <class Rules>
