@@ -49,7 +49,12 @@ struct log_quota {
     std::uint64_t limit = ~std::uint64_t{0};
 
     /// Whether the node compacts its log before the next regular snapshot.
-    bool is_nearly_reached() const { return limit - limit / 4 <= used; }
+    bool is_nearly_reached() const { return bytes_until_near() == 0; }
+    /// How many more bytes that takes.
+    std::uint64_t bytes_until_near() const {
+        auto const mark = limit - limit / 4;
+        return used < mark ? mark - used : 0;
+    }
     /// Whether a leader rejects writes.
     bool is_reached() const { return limit <= used; }
     /// Whether a follower holds much more than its leader would accept, so it is lagging.

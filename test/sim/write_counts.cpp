@@ -23,6 +23,7 @@ struct counted_fleet : sim::fleet {
     struct cost {
         double messages = 0;
         double batches = 0;
+        double upkeeps = 0;
     };
 
     counted_fleet(std::size_t count, duration round_trip)
@@ -41,8 +42,10 @@ struct counted_fleet : sim::fleet {
     cost total() {
         cost sum;
         for (auto& g : groups()) sum.messages += static_cast<double>(net().sent_in(g.id()));
-        for (std::size_t n = 1; n <= size(); ++n)
+        for (std::size_t n = 1; n <= size(); ++n) {
             sum.batches += static_cast<double>(at(n).process->replica_batches);
+            sum.upkeeps += static_cast<double>(at(n).process->upkeep_batches);
+        }
         return sum;
     }
     /// Runs for that long, and divides the cost by the writes that complete.
@@ -52,9 +55,11 @@ struct counted_fleet : sim::fleet {
         run_for(span);
         BOOST_REQUIRE(written != 0);
         cost const each{(total().messages - before.messages) / written,
-                        (total().batches - before.batches) / written};
+                        (total().batches - before.batches) / written,
+                        (total().upkeeps - before.upkeeps) / written};
         BOOST_TEST_MESSAGE(written << " writes, each with " << each.messages << " messages and "
-                                   << each.batches << " batches");
+                                   << each.batches << " batches, " << each.upkeeps
+                                   << " with upkeep");
         return each;
     }
     /// While `is_loaded`, each write is followed by one to a random group.
@@ -116,6 +121,7 @@ BOOST_AUTO_TEST_CASE(a_write_to_one_of_a_thousand_busy_groups_is_cheap) {
     auto const each = f.cost_per_write(1s);  // which has one quorum check of each group
     BOOST_TEST(each.messages <= 4.5);
     BOOST_TEST(each.batches <= 8.0);
+    BOOST_TEST(each.upkeeps <= 1.0);  // (rule: routine-batches-skip-upkeep)
 }
 
 BOOST_AUTO_TEST_CASE(a_write_to_a_resting_group_takes_eight_messages_at_any_distance) {

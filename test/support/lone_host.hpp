@@ -184,6 +184,7 @@ struct lone_replica {
     void on_certificate(certificate_status const& own) {
         events.emplace_back(own.is_expired ? "expired" : "valid");
     }
+    void on_timer() { events.emplace_back("timer"); }
     void on_disk_recovered() { events.emplace_back("disk recovered"); }
     void note(std::string const& what, node_id id) {
         events.push_back(what + " " + std::to_string(id.value));

@@ -50,6 +50,7 @@ public:
         has_witness_ = c.has_witness();
         add(c.current);
         if (c.joint) add(*c.target);
+        while (first_voters_ < UINT8_MAX && is_voter(std::size_t{first_voters_})) ++first_voters_;
     }
 
     /// By position.
@@ -70,6 +71,7 @@ public:
     }
     /// Of either half of a product.
     bool is_voter(std::size_t position) const {
+        if (position < first_voters_) return true;
         return position < members_.size() && std::ranges::any_of(halves_, [&](half const& h) {
                    return !h.slots[position].empty();
                });
@@ -194,6 +196,7 @@ private:
     std::vector<half> halves_;        // one, two in a product, none in an empty configuration
     // By node id modulo this prime: the position that is tried before the members are searched.
     std::array<std::uint8_t, 67> hints_{};
+    std::uint8_t first_voters_ = 0;  // all positions below this one vote
     bool is_gated_ = false;
     bool has_witness_ = false;
 };

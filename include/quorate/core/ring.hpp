@@ -58,7 +58,6 @@ public:
     }
     void clear() {
         while (!empty()) pop_front();
-        first_ = 0;
     }
 
     friend bool operator==(ring const& a, ring const& b) {
@@ -70,11 +69,11 @@ public:
 
 private:
     void step() {
-        first_ = (first_ + 1) & (slots_.size() - 1);
-        --size_;
+        // A queue that is mostly empty stays in one cache line.
+        first_ = --size_ == 0 ? 0 : (first_ + 1) & (slots_.size() - 1);
     }
     void grow() {
-        std::vector<T> larger(std::max<std::size_t>(4, 2 * slots_.size()));
+        std::vector<T> larger(std::max<std::size_t>(sizeof(T) <= 64 ? 4 : 1, 2 * slots_.size()));
         for (std::size_t i = 0; i < size_; ++i) larger[i] = std::move((*this)[i]);
         slots_ = std::move(larger);
         first_ = 0;

@@ -24,17 +24,15 @@ public:
     }
     bool is_open() const { return timer_.has_value(); }
 
+    /// Whether a wait ends no later than that.
+    bool covers(instant at) const { return armed_ <= at; }
     /// Calls `handler` at `at`, unless a wait that ends no later is under way. The handler calls
     /// `fired` first; otherwise the timer is never set again.
     template <class Handler>
     void set(instant at, Handler handler) {
-        if (!timer_ || armed_ <= at) return;
+        if (!timer_ || covers(at)) return;
         armed_ = at;
         timer_->async_wait(at, std::move(handler));
-    }
-    /// Lets the next `set` replace a wait that ends before `at`.
-    void forget_before(instant at) {
-        if (armed_ < at && at != instant::max()) armed_ = instant::max();
     }
     void fired() { armed_ = instant::max(); }
     void close() {

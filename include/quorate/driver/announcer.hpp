@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_ANNOUNCER_HPP
 #define QUORATE_DRIVER_ANNOUNCER_HPP
 
+#include <cassert>
 #include <chrono>
 #include <mutex>
 #include <optional>
@@ -36,6 +37,7 @@ struct batch_figures {
     bool behind = false;
     std::optional<std::string> leader_client_address{};  ///< only if it may have changed
     bool resting = false;
+    bool is_routine = false;  ///< the node is a member, as it was in the last batch
 };
 
 /// The status as other threads see it. The numbers are written once per batch; the texts only when
@@ -92,9 +94,13 @@ public:
         status_.pending_writes = figures.pending_writes;
         status_.pending_write_bytes = figures.pending_write_bytes;
         status_.pending_reads = figures.pending_reads;
-        status_.removed = raft.is_removed();
         status_.repairs = raft.is_repairing();
-        status_.joining = status_.cluster && !is_admitted(raft);
+        if (figures.is_routine) {
+            assert(!raft.is_removed() && status_.joining != is_admitted(raft));
+        } else {
+            status_.removed = raft.is_removed();
+            status_.joining = status_.cluster && !is_admitted(raft);
+        }
         status_.behind = figures.behind;
         status_.resting = figures.resting;
         status_.exposed = raft.exposed_since().has_value();
@@ -240,7 +246,8 @@ public:
             notice(codecs::concat({"term ", t.value,
                                    " is more than half of the largest possible term, which "
                                    "elections never reach; look for a faulty node that sent it"}));
-        if (bool const removed = raft.is_removed(); removed != board_.now().removed)
+        if (bool const removed = !figures.is_routine && raft.is_removed();
+            removed != board_.now().removed)
             if constexpr (!requires { Observer::host_drops_removed; })
                 notice(
                     !removed ? "this node is a member again"

@@ -11,6 +11,7 @@
 #include <memory>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/match.hpp>
+#include <quorate/codecs/prefetch.hpp>
 #include <quorate/driver/alarm.hpp>
 #include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/calls/engine.hpp>
@@ -68,6 +69,7 @@ private:
     using link_type = context_link<executor_type>;
     using strand_type = typename link_type::strand_type;
     using signal_type = sync_signal_for<typename Policies::log_store, strand_type>;
+    static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
     friend engine<Policies>;
     friend context_watch<pointer>;
     friend blocking_job<running_engine>;
@@ -77,10 +79,7 @@ private:
     struct posted_batch {
         pointer engine;
         bool scheduled;
-        void operator()() {
-            if (scheduled) engine->scheduled_ = false;
-            engine->run_batch([] {}, scheduled);
-        }
+        void operator()() { engine->run_posted_batch(scheduled); }
     };
     struct posted_request {
         pointer engine;
@@ -102,6 +101,7 @@ private:
     static void wake(pointer const& engine) { engine->link_.post(posted_batch{engine, false}); }
     /// Runs another batch soon: one, however often it is asked for.
     void schedule() {
+        is_batch_due_ = true;
         if (!std::exchange(scheduled_, true)) link_.defer(posted_batch{pointer{this}, true});
     }
     /// Calls `begin()`, takes in what has come, and then does all that is due by that.
@@ -111,10 +111,30 @@ private:
     /// read by the lease that it had when it stopped (rule: clock-behind-the-mail).
     template <class F>
     void run_batch(F begin, bool scheduled = false) {
+        is_batch_due_ = false;
         auto* const calls = inbox_.take();
         replica_.begin_batch(options_.clock.now(), scheduled);
         begin();
         complete_batch(calls);
+    }
+    void run_posted_batch(bool scheduled) {
+        prefetch();
+        if (scheduled) scheduled_ = false;
+        bool const is_timer = is_hosted && mail_.take_timer();
+        if (is_hosted && scheduled && !is_timer && !is_batch_due_) return;
+        run_batch(
+            [&] {
+                if (is_timer) replica_.on_timer();
+            },
+            scheduled);
+    }
+    /// With thousands of replicas, a batch rarely finds its own in the processor's cache. This lets
+    /// the misses overlap.
+    void prefetch() const {
+        if constexpr (is_hosted) {
+            codecs::prefetch(&inbox_, &replica_);
+            replica_.prefetch();
+        }
     }
     void complete_batch(gathered* calls);
     /// A host has thousands of idle nodes, so each frees the buffers that make a busy one fast.
@@ -173,12 +193,13 @@ private:
     link_type link_;
     inbox inbox_;
     mail mail_;
+    bool scheduled_ = false;
+    bool is_batch_due_ = false;  ///< no batch has begun since the last `schedule`
     replica<Policies> replica_;
     alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     signal_type signal_;
     boost::intrusive_ptr<job_memory> job_memory_[lane_count];  ///< made when a lane is first used
     boost::intrusive_ptr<job_memory> apply_memory_;            ///< for `on_applied`
-    bool scheduled_ = false;
 };
 
 template <class Policies>
@@ -247,11 +268,12 @@ template <class Policies>
 void running_engine<Policies>::complete_batch(gathered* calls) {
     gathered none;
     if (replica_.run_batch(mail_.take(), calls ? *calls : none, *this)) schedule();
+    mail_.end_batch();
     set_alarm();
     if (!replica_.is_open() && !signal_.is_awaited()) signal_.close();
     replica_.end_batch();
     if constexpr (rules_of<Policies>::rests)
-        if (!scheduled_ && (replica_.is_idle() || replica_.take_settled())) release_memory();
+        if (!is_batch_due_ && (replica_.is_idle() || replica_.take_settled())) release_memory();
     // Requests may still come after the node is gone, and no batch would answer them.
     if (replica_.is_over() && inbox_.try_close()) link_.finish();
 }
@@ -263,6 +285,9 @@ bool running_engine<Policies>::submit_sync() {
         if (disk.call() == disk_call::open || replica_.closes_database()) return false;
         auto const make_call = [this] {
             return [self = pointer{this}] {
+                self->prefetch();
+                if (self->replica_.disk().call() == disk_call::sync)
+                    return self->run_batch([&] { self->replica_.end_shared_sync(); });
                 self->run_job(lane::disk);
                 self->run_batch([&] { self->replica_.end(lane::disk); });
             };
@@ -321,12 +346,12 @@ void running_engine<Policies>::start_job(lane which) {
 
 template <class Policies>
 void running_engine<Policies>::set_alarm() {
-    if (!replica_.is_open() && replica_.deadline() == instant::max()) return alarm_.close();
+    auto const at = replica_.deadline();
+    if (is_hosted && replica_.set_host_timer(at)) return;
+    if (!replica_.is_open() && at == instant::max()) return alarm_.close();
     if (!alarm_.is_open()) alarm_.open(options_.clock, link_.strand());
-    // A short timer that expired at rest would allocate the buffers again.
-    if constexpr (rules_of<Policies>::rests)
-        if (replica_.is_idle()) alarm_.forget_before(replica_.deadline());
-    alarm_.set(replica_.deadline(), [self = pointer{this}] {
+    if (alarm_.covers(at)) return;
+    alarm_.set(at, [self = pointer{this}] {
         self->alarm_.fired();
         self->run_batch([&] { self->replica_.on_timer(); });
     });

@@ -34,10 +34,12 @@ struct host_link {
         e.may_linger();
         e.distance_to(node_id{});
     };
+    static constexpr bool shares_timer = requires(Endpoint& e) { e.set_timer(instant{}); };
     /// A host asserts this, so that renaming a function cannot disable it.
-    static constexpr bool is_complete =
-        watches_peers && counts_exposure && gives_turns && paces_retries && counts_pulses &&
-        knows_space && times_disks && queues_sends && ages_writes && budgets_links && hints_timers;
+    static constexpr bool is_complete = watches_peers && counts_exposure && gives_turns &&
+                                        paces_retries && counts_pulses && knows_space &&
+                                        times_disks && queues_sends && ages_writes &&
+                                        budgets_links && hints_timers && shares_timer;
 
     Endpoint* endpoint;  ///< null unless the node listens
 
@@ -46,6 +48,12 @@ struct host_link {
             static_assert(transports::check_watching_endpoint<Endpoint&>());
             if (endpoint) endpoint->set_awake(is_awake);
         }
+    }
+    /// Asks for `mail::on_timer` by this time, while the node stays awake. False if the node must
+    /// use its own timer.
+    bool set_timer([[maybe_unused]] instant at) const {
+        if constexpr (shares_timer) return endpoint && endpoint->set_timer(at);
+        else return false;
     }
     void set_pending_writes([[maybe_unused]] std::uint32_t count) const {
         if constexpr (watches_peers)

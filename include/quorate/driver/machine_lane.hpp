@@ -102,8 +102,7 @@ public:
           time_{hosted_.traits().time},
           clock_{options.clock},
           disk_{disk},
-          // A shared log keeps all entries in memory, so none need be retained here.
-          cursor_{log_stores::log_sharer<store_type> ? 0 : options.core.inflight_bytes_max},
+          cursor_{options.core.inflight_bytes_max},
           // Without an executor for the machine, heartbeats and timers run between two turns.
           turn_length_{options.core.heartbeat_interval / 10} {
         turn_.isolates_resets = turn_.may_suspend = true;
@@ -191,20 +190,21 @@ public:
     }
 
     /// Makes the next turn. False if nothing is due, or a turn is in flight. `has_callers`: writes
-    /// wait for their results.
+    /// wait for their results. `reads` is null, here and in `end`, only if no read is pending.
     template <class Raft>
-    bool begin(Raft const& raft, read_waiters& reads, bool has_callers, cluster_id cluster,
+    bool begin(Raft const& raft, read_waiters* reads, bool has_callers, cluster_id cluster,
                instant now) {
         reached_point_ = false;
         if (!is_free()) return false;
         if (point_ == never && turn_.past.payload_bytes != 0) pass_point();
         if (is_at_point()) return false;
+        if (!reads && std::max(due(raft), turn_.last) <= applied()) return false;
         if (runs_.get_or_make().empty()) {
             fetch(raft, has_callers);
             turn_.last =
                 runs_->empty() ? cursor_.applied() : std::min(runs_->back().last(), due(raft));
         }
-        reads.take_ready(turn_.last, turn_.reads);
+        if (reads) reads->take_ready(turn_.last, turn_.reads);
         if (runs_->empty() && turn_.reads.empty()) return false;
         turn_.runs = {runs_->data(), runs_->size()};
         turn_.since = now;
@@ -240,18 +240,20 @@ public:
 
     /// Takes what the turn gave. Its failure ends the node. No follower or watcher is expected to
     /// ask for the entries up to `unneeded`.
-    failure end(read_waiters& reads, log_index unneeded = {}) {
+    failure end(read_waiters* reads, log_index unneeded = {}) {
         assert(busy_);
         hosted_.forget_results();
         busy_ = false;
         reached_point_ = is_at_point();
         applied_bytes_ += turn_.bytes;
-        cursor_.advance(turn_.applied, std::exchange(turn_.bytes, 0));
+        // A shared log keeps all entries in memory, so it has none to release.
+        cursor_.advance(turn_.applied, log_stores::log_sharer<store_type> ? 0 : turn_.bytes);
+        turn_.bytes = 0;
         if (!turn_.bad) time_.end_turn(turn_.applied);
         if (turn_.applied == turn_.last) runs_->clear();
         was_cut_ = false;
         is_overdue_ = false;
-        if (!turn_.reads.empty()) end_reads(reads);
+        if (!turn_.reads.empty()) end_reads(*reads);
         if (auto const upto = cursor_.releasable(unneeded)) disk_.store().release(upto);
         if (turn_.bad.code == errc::machine_failed && turn_.applied < turn_.last)
             turn_.bad.text += "; if all replicas stop here, see --salvage in doc/repair.md";

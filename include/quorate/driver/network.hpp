@@ -68,6 +68,17 @@ public:
     };
     using letter = std::variant<delivered, met, lost, refused, down, answered, aged>;
 
+    /// Whether it is a message of a write's usual course.
+    static bool is_routine(letter const& l) {
+        auto const* const d = std::get_if<delivered>(&l);
+        if (!d) return false;
+        auto const& m = d->parcel.message;
+        return std::holds_alternative<messages::append>(m.body) ||
+               std::holds_alternative<messages::append_reply>(m.body) ||
+               std::holds_alternative<messages::heartbeat>(m.body) ||
+               std::holds_alternative<messages::heartbeat_reply>(m.body) || m.is_about_forwarding();
+    }
+
     mail(void (*wake)(void*), void* node) : wake_{wake}, node_{node} {}
 
     void on_parcel(parcel&& p, cluster_id sender) { put(delivered{std::move(p), sender}); }
@@ -83,6 +94,11 @@ public:
     }
     void on_certificate(certificate_status const& own) { put(aged{own}); }
     void on_disk_recovered() { wake_(node_); }
+    void on_timer() {
+        has_timer_expired_ = true;
+        wake_(node_);
+    }
+    bool take_timer() { return std::exchange(has_timer_expired_, false); }
 
     /// All that has come, in order; valid until the next `take`. (Two buffers take turns, so that
     /// both keep their memory.)
@@ -90,6 +106,11 @@ public:
         taken_.clear();
         std::swap(waiting_, taken_);
         return taken_;
+    }
+    /// Destroys what `take` gave while it is still in the cache, and reuses its buffer first.
+    void end_batch() {
+        taken_.clear();
+        if (waiting_.empty()) std::swap(waiting_, taken_);
     }
     /// It ends the life of what `take` gave.
     void release_memory() {
@@ -108,6 +129,7 @@ private:
     void* node_;
     std::vector<letter> waiting_;
     std::vector<letter> taken_;
+    bool has_timer_expired_ = false;
 };
 
 /// The kinds of quorum system that a configuration decides by, for handshakes: one, or two during a

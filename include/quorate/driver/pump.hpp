@@ -65,7 +65,7 @@ public:
 
     void start(core::start_state<quorum> from, std::uint64_t seed) {
         raft_.emplace(options_.core, std::move(from), seed, now());
-        news_.get_or_make().configuration_changed = true;
+        add_news().configuration_changed = true;
     }
 
     /// If a commit index waited at the end of the last batch, a scheduled one sends it.
@@ -126,11 +126,15 @@ public:
     std::optional<errc> take_transfer_ended() { return take(&news::transfer_ended); }
     std::optional<core::change_end> take_change_ended() { return take(&news::change_ended); }
     std::optional<core::fetch_request> take_fetch() { return take(&news::fetch); }
+    /// Whether the core has asked for more than appends and messages, or the node has failed.
+    bool has_upkeep() const { return has_upkeep_; }
+    void begin_upkeep() { has_upkeep_ = false; }
     /// What other members' machines have saved, if this node leads.
     std::vector<core::saved_by> take_saved() { return take(&news::saved); }
 
     /// This node cannot go on. The first failure is the one that is kept.
     void fail(failure f) {
+        has_upkeep_ = true;
         if (!failure_) failure_ = std::move(f);
     }
 
@@ -307,7 +311,8 @@ public:
             raft_->note_slow_disks([this](node_id id) { return network_.host().has_slow_disk(id); },
                                    now());
         settle_entries();
-        for (bool has_more = true; has_more && !failure_;) {
+        batch_.commit_waits = false;
+        for (bool has_more = raft_->current_role() == role::leader; has_more && !failure_;) {
             auto&& effects = no_effects();
             raft_->replicate(effects, !batch_.is_last_call);
             batch_.commit_waits = effects.commit_waits;
@@ -315,8 +320,9 @@ public:
             has_more = !effects.loads.empty();
         }
     }
-    void end_batch() {
-        settle_entries();
+    /// Only a batch that is not routine can end the leadership, or drop a peer after `replicate`.
+    void end_batch(bool is_routine) {
+        if (!is_routine) settle_entries();
         if constexpr (shares_links) network_.host().pass_turn();
     }
     /// Whether another batch should follow, to send a commit index that waits.
@@ -406,13 +412,17 @@ private:
 
     /// Room for the effects of one input. A single node reuses its own, so that even a large
     /// cluster allocates nothing. The many nodes of a host use the stack.
-    decltype(auto) no_effects() {
-        if constexpr (rests) {
-            return core::effects{};
-        } else {
-            effects_.clear();
-            return (effects_);
-        }
+    core::effects& no_effects()
+        requires(!rests)
+    {
+        effects_.clear();
+        return effects_;
+    }
+    static core::effects no_effects()
+        requires rests
+    {
+        core::effects none;  // with braces, g++ would first clear the unused room of its vectors
+        return none;
     }
     /// `entries` are those that the core has just received, or that were just proposed.
     void obey(core::effects& effects, entry_runs const& entries = {}) {
@@ -420,6 +430,7 @@ private:
             return fail({effects.fatal,
                          to_text(effects.shown, raft_->current_term(), raft_->last_index())});
         for (auto const& w : effects.writes) {
+            if (!std::holds_alternative<core::writes::append_entries>(w.what)) has_upkeep_ = true;
             disk_.begin_write(w.number);
             codecs::match(w.what, [&](auto const& what) { stage(what, entries); });
         }
@@ -433,12 +444,13 @@ private:
         waiters_.fail_if_removed(*raft_);
         waiters_.fail_if_disk_is_full(*raft_);
         for (auto const& r : effects.reads) waiters_.released(r, raft_->last_index());
-        if (effects.fetch) news_.get_or_make().fetch = effects.fetch;
+        if (effects.fetch) add_news().fetch = effects.fetch;
+        if (effects.office_changed) has_upkeep_ = true;
         if (effects.office_changed) waiters_.on_office_changed(*raft_);
-        if (effects.configuration_changed) news_.get_or_make().configuration_changed = true;
-        if (effects.transfer_ended) news_.get_or_make().transfer_ended = effects.transfer_ended;
-        if (effects.change_ended) news_.get_or_make().change_ended = effects.change_ended;
-        if (effects.saved) news_.get_or_make().saved.push_back(*effects.saved);
+        if (effects.configuration_changed) add_news().configuration_changed = true;
+        if (effects.transfer_ended) add_news().transfer_ended = effects.transfer_ended;
+        if (effects.change_ended) add_news().change_ended = effects.change_ended;
+        if (effects.saved) add_news().saved.push_back(*effects.saved);
     }
 
     void stage(core::writes::save_ballot const& w, entry_runs const&) {
@@ -511,6 +523,10 @@ private:
         }
     };
 
+    news& add_news() {
+        has_upkeep_ = true;
+        return news_.get_or_make();
+    }
     template <class T>
     T take(T news::*what) {
         return news_ ? std::exchange((*news_).*what, {}) : T{};
@@ -534,6 +550,7 @@ private:
     core::on_demand<news> news_;
     batch batch_;
     bool has_new_command_ = false;
+    bool has_upkeep_ = true;
 };
 
 }  // namespace quorate::inline v1::driver

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/match.hpp>
+#include <quorate/codecs/prefetch.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/announcer.hpp>
 #include <quorate/driver/blocking_job.hpp>
@@ -111,12 +112,16 @@ public:
 
     // ---- a batch
 
+    /// Starts to load the parts that a routine batch uses.
+    void prefetch() const {
+        codecs::prefetch(this, &admin_);
+        codecs::prefetch(&conductor_, this + 1);
+    }
+
     /// All that happens in one batch happens at one time. `is_scheduled`: `run_batch` has asked
     /// for it.
     void begin_batch(instant now, bool is_scheduled) {
-        // Only the simulator's observer counts batches.
-        if constexpr (requires { options_.observer.inner.on_replica_batch(); })
-            options_.observer.inner.on_replica_batch();
+        is_routine_ = upkeep_at_ != 0;
         pump_.begin_batch(now, is_scheduled);
         waiters_.begin_batch(now);
         if (keeps_time()) machine_.time().begin_batch(pump_.view());
@@ -127,31 +132,31 @@ public:
     template <class Engine>
     bool run_batch(std::vector<mail::letter>& letters, gathered& calls, Engine& engine) {
         // 1. Inputs. Their effects are staged in the log and queued in the network.
-        for (auto& letter : letters)
+        for (auto& letter : letters) {
+            if (!mail::is_routine(letter)) request_upkeep();
             if (is_open()) codecs::match(letter, [this](auto& l) { this->on_letter(l); });
+        }
         on_calls(calls);
 
         // 2. Entries for followers. They leave before the sync, and travel while the disk works.
         replicate();
-        if constexpr (store_type::blocking) send();
+        if constexpr (store_type::blocking && !is_hosted) send();
 
         // 3. Snapshots may cut the log, so they come before the disk.
-        keep_log_bounded();
-        if (snapshots_.settle()) waiters_.tell_watchers(*pump_.raft());
-        decline_if_unfit();
+        plan_upkeep();
+        if (!is_routine()) settle_snapshots();
 
         // 4. The disk. What a store in memory has made durable need not wait for the machine.
         use_disk(engine);
         if constexpr (!store_type::blocking) send();
 
         // 5. The jobs of snapshots, before the machine is busy again: it may never rest otherwise.
-        for (auto const which : {lane::save, lane::fetch, lane::send, lane::lend})
-            if (snapshots_.begin(which)) engine.start_job(which);
+        if (!is_routine()) start_snapshot_jobs(engine);
         if (begin_check()) engine.start_job(lane::check);
 
         // 6. The state machine, and the answers that it gave.
         bool const has_more_to_apply = use_machine(engine);
-        if (is_open() && pump_.works()) waiters_.writes->advance_drain(*pump_.raft(), network_);
+        advance_drain();
         send();
 
         // 7. Operators' calls, the status, and the end of the node if it has come.
@@ -168,15 +173,19 @@ public:
     void end_batch() {
         if constexpr (pump_type::rests)
             if (is_open()) {
-                network_.host().set_awake(conductor_.runs() && pump_.raft()->is_awake());
+                network_.host().set_awake(is_awake());
                 if (pump_.raft() && pump_.raft()->is_resting()) network_.drop_kept();
                 // Writes that wait for a leader put no load on the links.
                 bool const has_leader = pump_.raft() && pump_.raft()->leader();
                 network_.host().set_pending_writes(has_leader ? budget().count() : 0);
                 network_.host().set_exposed(says_.is_exposed());
             }
-        pump_.end_batch();
-        status_waiters_.look(says_.board().now());
+        pump_.end_batch(is_routine());
+        if (!is_routine() || status_waiters_.awaits_commits())
+            status_waiters_.look(says_.board().now());
+        // Only the simulator's observer counts batches.
+        if constexpr (requires { options_.observer.inner.on_replica_batch(true); })
+            options_.observer.inner.on_replica_batch(is_routine());
     }
 
     /// Whether the node rests or pauses, so that its next batch is probably far away.
@@ -215,15 +224,18 @@ public:
         if (conductor_.is_asking()) return conductor_.deadline();
         if (!pump_.raft()) return says_.opening_due(pump_.now());
         bool const is_disk_busy = disk_use_ != disk_use::none && disk_use_ != disk_use::log;
-        return std::min({pump_.deadline(is_disk_busy), waiters_.deadline(), admin_.deadline(),
-                         snapshots_.deadline(), conductor_.deadline(), space_deadline(),
-                         check_deadline()});
+        return std::min({pump_.deadline(is_disk_busy), waiters_.deadline(), check_deadline(),
+                         is_routine() ? instant::max() : upkeep_deadline()});
     }
+
+    /// False if the engine must use its own timer, as it does for the long waits at rest.
+    bool set_host_timer(instant at) { return is_awake() && network_.host().set_timer(at); }
 
     // ---- what may begin a batch
 
     /// A request goes to the part that has an `on` for it.
     void on(any_request<quorum>& r) {
+        request_upkeep();
         codecs::match(r, [this](auto& request) {
             if constexpr (requires { admin_.on(request, error_code{}); })
                 admin_.on(request, conductor_.runs() ? error_code{} : conductor_.why_not());
@@ -234,6 +246,7 @@ public:
         });
     }
     void on_timer() {
+        request_upkeep();
         if (!is_open()) return;
         if (conductor_.is_asking()) return conductor_.on_timer();
         if (!pump_.raft()) return says_.tell_opening();
@@ -272,6 +285,7 @@ public:
     }
     /// Takes what `run` gave, or a sync that was submitted.
     void end(lane which) {
+        request_upkeep();
         if (which == lane::disk) end_disk();
         else if (which == lane::check) end_check();
         else if (which != lane::machine) snapshots_.end(which);
@@ -279,6 +293,16 @@ public:
         else end_turn();
         if (which == lane::save) conductor_.on_save_job();
         if (which == lane::save || which == lane::check) note_damage();
+    }
+    /// Takes the place of `run` and `end` for the sync of a shared log, whose outcome is known.
+    void end_shared_sync() {
+        if constexpr (events::heard_by<observer_type, events::disk_used>) {
+            run_disk();
+        } else if (auto const upto = disk_.run_shared_sync(pump_.now())) {
+            disk_use_ = disk_use::none;
+            return pump_.on_durable(upto);
+        }
+        end(lane::disk);
     }
     /// Whether the disk's job on a host also destroys the state machine. Callers may keep a stopped
     /// node, while the host opens or deletes its database (rule: databases-follow-replicas).
@@ -305,10 +329,16 @@ private:
     using pump_type = pump<Policies, network_type>;
     /// What the job of the disk lane is doing.
     enum class disk_use : std::uint8_t { none, log, types, origin, space };
+    static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
     static constexpr bool measures_disk = log_stores::measuring_log<store_type>;
     struct unmeasured_space {
         explicit unmeasured_space(std::uint64_t) {}
     };
+
+    bool is_awake() const {
+        if constexpr (pump_type::rests) return conductor_.runs() && pump_.raft()->is_awake();
+        else return true;
+    }
 
     // ---- inputs
 
@@ -317,7 +347,7 @@ private:
         return as_error_code(errc::not_leader, witness_refusal);
     }
     void on_calls(gathered& calls) {
-        if (options_.witness && !calls.empty()) waiters_.refuse(calls, refused_by_witness());
+        if (!calls.empty() && options_.witness) waiters_.refuse(calls, refused_by_witness());
         if (is_open() && pump_.raft()) waiters_.on_requests(calls, pump_);
         else if (!calls.empty()) waiters_.refuse(calls, conductor_.why_not());
         calls.clear();
@@ -338,8 +368,7 @@ private:
     void note_readers() {
         if constexpr (pump_type::rests) {
             if (!is_open()) return;
-            if (!waiters_.watchers.empty() || waiters_.reads->awaits_positions())
-                pump_.want_commits(core::reader_timeouts);
+            if (waiters_.awaits_entries()) pump_.want_commits(core::reader_timeouts);
             else if (status_waiters_.awaits_commits()) pump_.want_commits(1);
         }
     }
@@ -376,7 +405,7 @@ private:
     void on_letter(mail::lost& l) {
         says_.tell(events::peer_lost{l.id});
         if (pump_.works()) {
-            if (pump_.raft()->leader().id == l.id) waiters_.writes->lose_leader();
+            if (pump_.raft()->leader().id == l.id) waiters_.writes().lose_leader();
             pump_.on_lost(l.id, l.dialled);
         }
         conductor_.on(l);
@@ -402,29 +431,97 @@ private:
     void replicate() {
         if (!is_open()) return;
         pump_.replicate();
-        conductor_.follow_configuration();
+        follow_configuration();
     }
     /// Lets the queued messages leave.
     void send() {
         if (!is_open()) return;
-        conductor_.follow_configuration();
+        follow_configuration();
         network_.flush();
+    }
+    void follow_configuration() {
+        if (!is_routine()) conductor_.follow_configuration();
+    }
+    void advance_drain() {
+        if (auto* const writes = waiters_.writes_if_any(); writes && is_open() && pump_.works())
+            writes->advance_drain(*pump_.raft(), network_);
     }
     void finish() {
         if (!is_open()) return;
         if (pump_.bad()) return conductor_.stop_for_failure();
-        admin_.settle();
-        if (conductor_.stop_if_handed_over() || !pump_.raft()) return;
-        auto const applied = snapshots_.applied();
-        batch_figures figures{applied, budget().count(), budget().bytes(), waiters_.reads->size(),
-                              pump_.measure_lag(applied)};
+        if (!is_routine() || quorums::lease_holder<quorum>) admin_.settle();
+        if (conductor_.stop_if_handed_over() || !pump_.raft()) return request_upkeep();
+        auto const applied = is_hosted ? machine_.applied() : snapshots_.applied();
+        auto const* const reads = waiters_.reads_if_any();
+        batch_figures figures{applied, budget().count(), budget().bytes(),
+                              reads ? reads->size() : 0, pump_.measure_lag(applied)};
         figures.resting = pump_.raft()->is_resting();
-        if (auto const leader = pump_.raft()->leader(); network_.addresses().take_change(leader)) {
+        figures.is_routine = is_routine();
+        auto const leader = pump_.raft()->leader();
+        assert(!is_routine() || leader.id == says_.board().now().leader);
+        if (!is_routine() && network_.addresses().take_change(leader)) {
             figures.leader_client_address = network_.addresses().of(leader).client;
             conductor_.announce_leader();
         }
         says_.show(*pump_.raft(), figures);
+        if (is_routine()) return;
         conductor_.note_waiting();
+        if (upkeep_at_ != 0 && upkeep_deadline() != instant::max()) request_upkeep();
+    }
+
+    // ---- upkeep (rule: routine-batches-skip-upkeep)
+
+    /// Whether this batch has so far only appended, replicated, synced and applied commands. It
+    /// then leaves out the *upkeep*: snapshots, space, the membership and operators' calls. With
+    /// thousands of replicas, each part that a batch looks at costs cache misses.
+    bool is_routine() const { return is_hosted && is_routine_ && !pump_.has_upkeep(); }
+    void request_upkeep() {
+        upkeep_at_ = 0;
+        is_routine_ = false;
+    }
+    std::uint64_t handled_bytes() const {
+        return disk_.appended_bytes() + machine_.applied_bytes();
+    }
+    void plan_upkeep() {
+        if (!is_routine() || upkeep_at_ <= handled_bytes() || machine_.is_at_point() ||
+            waiters_.is_disk_full())
+            request_upkeep();
+        assert(!is_routine() || (idle_bytes() != 0 && upkeep_deadline() == instant::max()));
+    }
+    void settle_snapshots() {
+        pump_.begin_upkeep();
+        keep_log_bounded();
+        if (snapshots_.settle()) waiters_.tell_watchers(*pump_.raft());
+        decline_if_unfit();
+        if (auto const room = machine_.is_busy() ? 0 : idle_bytes())
+            upkeep_at_ = handled_bytes() + room;
+    }
+    template <class Engine>
+    void start_snapshot_jobs(Engine& engine) {
+        for (auto const which : {lane::save, lane::fetch, lane::send, lane::lend}) {
+            if (!snapshots_.begin(which)) continue;
+            request_upkeep();
+            engine.start_job(which);
+        }
+    }
+    /// How many bytes of commands can be appended or applied before upkeep is due; 0 if it is now.
+    std::uint64_t idle_bytes() {
+        if constexpr (is_hosted && log_stores::bounded_log<store_type>) {
+            if (!conductor_.runs() || !pump_.works() || waiters_.is_disk_full()) return 0;
+            auto const& raft = *pump_.raft();
+            if (!raft.leader() || raft.is_removed() || raft.waits_for_lease() ||
+                machine_.applied() < std::max(raft.office_began(), raft.configuration_id().index))
+                return 0;
+            constexpr std::uint64_t mebibyte = 1U << 20U;  // the unit of `expect_snapshot`
+            return std::min({snapshots_.idle_bytes(), disk_.store().quota().bytes_until_near(),
+                             mebibyte - snapshots_.bytes_needed() % mebibyte});
+        } else {
+            return 0;
+        }
+    }
+    instant upkeep_deadline() const {
+        return std::min(
+            {admin_.deadline(), snapshots_.deadline(), conductor_.deadline(), space_deadline()});
     }
 
     // ---- the replicated clock
@@ -451,8 +548,9 @@ private:
         bool const resets = machine_.is_reset_next();
         if (resets && snapshots_.is_saving()) return false;
         if (resets && machine_.is_checking()) return false;
-        if (!machine_.begin(*pump_.raft(), *waiters_.reads, waiters_.writes->has_proposals(),
-                            network_.cluster(), pump_.now()))
+        auto const* const writes = waiters_.writes_if_any();
+        if (!machine_.begin(*pump_.raft(), waiters_.reads_if_any(),
+                            writes && writes->has_proposals(), network_.cluster(), pump_.now()))
             return false;
         if (options_.machine || resets || machine_.traits().defers) {
             engine.start_job(lane::machine);
@@ -482,9 +580,11 @@ private:
     void end_turn() {
         auto const& raft = *pump_.raft();
         auto const before = machine_.applied();
-        waiters_.writes->applied(machine_.results(), raft.self(), network_);
-        auto const unneeded = waiters_.watchers.were_used() ? log_index{} : raft.held_by_all();
-        if (auto bad = machine_.end(*waiters_.reads, unneeded)) pump_.fail(std::move(bad));
+        if (auto* const writes = waiters_.writes_if_any())
+            writes->applied(machine_.results(), raft.self(), network_);
+        auto const unneeded =
+            is_hosted || waiters_.watchers.were_used() ? log_index{} : raft.held_by_all();
+        if (auto bad = machine_.end(waiters_.reads_if_any(), unneeded)) pump_.fail(std::move(bad));
         pump_.on_applied(machine_.applied());
         if (is_open() && before < machine_.time().last_fired()) pump_.flush_commit();
         waiters_.tell_watchers(raft);
@@ -492,7 +592,7 @@ private:
             if (before != machine_.applied())
                 says_.tell(
                     events::applied{machine_.applied(), options_.clock.now() - machine_.began()});
-        if (!is_open()) waiters_.reads->fail_all(not_running(pump_.bad()));
+        if (!is_open()) waiters_.reads().fail_all(not_running(pump_.bad()));
         note_damage();
     }
 
@@ -775,7 +875,9 @@ private:
     shortage_pause types_pause_;  ///< before the record is written again after a failure
     term settled_in_;
     instant abandons_turn_at_ = instant::max();
+    std::uint64_t upkeep_at_ = 0;  ///< upkeep is due when `handled_bytes()` reaches this
     disk_use disk_use_ = disk_use::none;
+    bool is_routine_ = false;
     bool is_suspended_ = false;  ///< the turn waits for a deferred `apply`, and has no job
 };
 

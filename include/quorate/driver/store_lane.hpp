@@ -178,8 +178,8 @@ public:
         if (call() != disk_call::none || closed_) return false;
         what_ = next(failed, now);
         if (what_ == disk_call::none) return false;
-        call_.get_or_make().what = what_;
-        call_->since = now;
+        begun_at_ = now;
+        if (!is_shared_sync()) describe_call();
         if (what_ == disk_call::open) open_wanted_ = false;
         if (what_ == disk_call::sync) begin_sync();
         if (what_ == disk_call::close && !failed) save_commit();
@@ -240,6 +240,7 @@ public:
 
     /// Blocks. Called where the store may block.
     void run() {
+        if (is_shared_sync()) describe_call();
         if (call_->bad && !is_short()) return;  // `submit` or `confirm` has thrown
         call_->bad = guarded("the log store", [&]() -> failure {
             switch (call_->what) {
@@ -263,6 +264,19 @@ public:
         });
     }
 
+    /// In place of `run` for the sync of a shared log. If it has only made writes of the core
+    /// durable, it returns the last one, and the call has ended. Otherwise `end` follows as usual.
+    core::sequence run_shared_sync(instant now) {
+        assert(is_shared_sync());
+        auto bad = guarded("the log store", [&] { return store_.sync(); });
+        if (bad || is_short() || syncing_.binding || !syncing_.upto) {
+            describe_call();
+            call_->bad = std::move(bad);
+            return {};
+        }
+        what_ = disk_call::none;
+        return end_sync(now - begun_at_, now).upto;
+    }
     /// What `run` is about to open the store with; null if it makes another call.
     open_request* opening() { return call() == disk_call::open ? &*opening_ : nullptr; }
     /// What `run` gave, if the store is open now; otherwise null. Called where `run` was.
@@ -327,13 +341,7 @@ public:
         if (call_->what == disk_call::read)
             reads_->on_read(count_bytes(call_->runs), call_->since, now);
         if (call_->what == disk_call::sync && !call_->bad) {
-            last_sync_ = now - call_->since;
-            synced_at_ = now;
-            store_.end_sync();
-            auto const done = std::exchange(syncing_, {});
-            if constexpr (!log_stores::log_sharer<Store>)  // which has all entries in memory
-                reads_.get_or_make().on_synced(done.entries, done.bytes, last_sync_);
-            if (done.entries != 0) turns_.on_synced(last_sync_);
+            auto const done = end_sync(now - call_->since, now);
             call_->upto = done.upto;
             call_->bound = done.binding;
         }
@@ -419,6 +427,25 @@ private:
         instant since{};
     };
 
+    handed end_sync(duration took, instant now) {
+        last_sync_ = took;
+        synced_at_ = now;
+        store_.end_sync();
+        auto const done = std::exchange(syncing_, {});
+        if constexpr (!log_stores::log_sharer<Store>)  // which has all entries in memory
+            reads_.get_or_make().on_synced(done.entries, done.bytes, last_sync_);
+        if (done.entries != 0) turns_.on_synced(last_sync_);
+        return done;
+    }
+    /// Such a sync needs a `disk_answer` only if it is unusual.
+    bool is_shared_sync() const {
+        return log_stores::log_sharer<Store> && what_ == disk_call::sync;
+    }
+    void describe_call() {
+        call_.get_or_make().what = what_;
+        call_->since = begun_at_;
+    }
+
     Store store_;
     std::uint64_t appended_bytes_ = 0;
     log_index commit_;
@@ -427,6 +454,7 @@ private:
     core::on_demand<early_sync> next_;
     duration last_sync_{};  ///< how long it took
     instant synced_at_{};
+    instant begun_at_{};  ///< of the call in flight
     core::on_demand<read_queue> reads_;
     turn_size turns_;
     disk_call what_ = disk_call::none;  ///< of `call_`

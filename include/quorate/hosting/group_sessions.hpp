@@ -32,7 +32,8 @@ struct group_event {
         refused,
         answer,
         certificate,
-        disk_recovered
+        disk_recovered,
+        timer
     };
 
     kind what = kind::peer;
@@ -69,7 +70,7 @@ struct session_context {
 /// is answered with `ended`, and the session begins again.
 class group_sessions {
 public:
-    group_sessions(group_id group, local_identity self) : group_{group}, self_{std::move(self)} {}
+    group_sessions(group_id group, local_identity self) : self_{std::move(self)}, group_{group} {}
 
     group_id group() const { return group_; }
     /// What the replica says of itself in handshakes.
@@ -193,20 +194,21 @@ public:
 
 private:
     struct peer {
+        // Each message uses the first four, which therefore stand together.
         node_id id;
-        std::uint64_t epoch = 0;  ///< of the link, as the node knows it
-        std::string address{};    ///< where the node dials it; empty if it does not
-        /// The address of a question without an answer.
-        core::on_demand<std::string> question{};
         member_id who{};  ///< of the session; none if there is none
-        start_number start{};
         cluster_id cluster{};
-        duration retry_at{};
-        duration pause{};           ///< doubles with each hello that begins no session
         bool is_reached = false;    ///< the node was told that this peer answers at `address`
         bool awaits_reply = false;  ///< to a hello
         bool may_be_dead = false;   ///< a session ended with its link
         bool is_question_due = false;
+        std::uint64_t epoch = 0;  ///< of the link, as the node knows it
+        std::string address{};    ///< where the node dials it; empty if it does not
+        /// The address of a question without an answer.
+        core::on_demand<std::string> question{};
+        start_number start{};
+        duration retry_at{};
+        duration pause{};  ///< doubles with each hello that begins no session
 
         bool needs_hello() const { return epoch != 0 && !address.empty() && !is_reached; }
     };
@@ -311,11 +313,11 @@ private:
     peer& at(node_id id, session_context const& c) {
         if (auto const p = std::ranges::find(peers_, id, &peer::id); p != peers_.end()) return *p;
         auto const* const l = c.links.find(id);
-        return peers_.emplace_back(peer{id, l ? l->epoch : 0});
+        return peers_.emplace_back(peer{.id = id, .epoch = l ? l->epoch : 0});
     }
 
-    group_id group_;
     shared_identity self_;
+    group_id group_;
     std::vector<peer> peers_;
 };
 

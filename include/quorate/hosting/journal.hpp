@@ -89,6 +89,7 @@ public:
         live_ -= image.weight();
         forget_pending(image.group);
         write(image.group, records::gone{});
+        std::erase(new_commits_, &image);
         images_.erase(image.group);
     }
 
@@ -162,7 +163,7 @@ public:
     void save_commit(group_image& image, log_index i) {
         if (i <= image.log.commit()) return;
         image.log.save_commit(i);
-        if (!std::exchange(image.is_commit_new, true)) new_commits_.push_back(image.group);
+        if (!std::exchange(image.is_commit_new, true)) new_commits_.push_back(&image);
     }
     bool has_new_commits() const { return !new_commits_.empty(); }
 
@@ -180,8 +181,7 @@ public:
     /// groups (rule: cut-follows-images).
     template <class Store>
     void hand_over(Store& store) {
-        for (group_id const group : new_commits_)
-            if (auto const image = images_.find(group)) write_commit(*image);
+        for (group_image* const image : new_commits_) write_commit(*image);
         new_commits_.clear();
         clean();
         if (catalog_.group && catalog_at_.entry < oldest_image().entry) save_catalog(catalog_);
@@ -361,7 +361,7 @@ private:
     cluster_id unbound_name_;  ///< to which the store is still to be bound
     image_list images_;
     std::map<group_id, pending_change> pending_;
-    std::vector<group_id> new_commits_;  ///< of the images with `is_commit_new`, or dropped ones
+    std::vector<group_image*> new_commits_;  ///< those of `images_` with `is_commit_new`
     records::catalog catalog_;
     log_offset catalog_at_{};  ///< of its newest record in this run; it is repeated before a cut
     writer records_;           ///< of the open entry

@@ -19,6 +19,7 @@
 #include <quorate/driver/context_link.hpp>
 #include <quorate/hosting/disk_watch.hpp>
 #include <quorate/hosting/group_sessions.hpp>
+#include <quorate/hosting/group_timers.hpp>
 #include <quorate/hosting/introduction.hpp>
 #include <quorate/hosting/kept_hellos.hpp>
 #include <quorate/hosting/link_budget.hpp>
@@ -111,6 +112,7 @@ public:
         void (*on_event)(void*, group_event const&, certificate_status const&);
         std::uint64_t serial;       ///< tells it from earlier ports of its group
         std::uint64_t version = 0;  ///< of the link table, as of the last `refresh`
+        instant timer_at = instant::max();
         std::uint32_t pending_writes = 0;
         link_budget::account account = 0;
         bool is_awake = false;
@@ -146,6 +148,7 @@ public:
         address_ = endpoint_->local_address();
         listener_ = std::move(listener);
         alarm_.open(settings_.clock, strand());
+        group_alarm_.open(settings_.clock, strand());
         ticked_at_ = pulse_at_ = settings_.clock.now();
         set_alarm();
         return {};
@@ -159,6 +162,7 @@ public:
         for (group_id const group : groups_where([](port const&) { return true; }))
             refresh(*find(group));
         deliver_events();
+        expire_timers(instant::max());  // the nodes use their own timers from now on
         end_io();
     }
     /// The host is gone. Precondition: it is not open.
@@ -347,9 +351,20 @@ public:
         if (round_began_) round_began_ = now;
         endpoint_->flush();
     }
+    /// Calls the receiver's `on_timer` at this time, unless an earlier call is pending, or the node
+    /// stops being awake. Returns false if the host is closed.
+    bool set_timer(port& p, instant at) {
+        if (!endpoint_) return false;
+        if (p.timer_at <= at) return true;
+        p.timer_at = at;
+        timers_.add({at, p.sessions.group()});
+        set_group_alarm();
+        return true;
+    }
     void set_awake(port& p, bool is_awake) {
         if (std::exchange(p.is_awake, is_awake) == is_awake) return;
         note_activity(p);
+        if (!is_awake) p.timer_at = instant::max();
         if (is_awake) budget_.on_woken();
         else budget_.on_resting();
     }
@@ -641,6 +656,9 @@ private:
             case group_event::kind::refused: return r.on_refused(e.id, e.why);
             case group_event::kind::answer: return r.on_answer(e.id, e.peer, e.why);
             case group_event::kind::certificate: return r.on_certificate(own);
+            case group_event::kind::timer:
+                if constexpr (requires { r.on_timer(); }) r.on_timer();
+                return;
             case group_event::kind::disk_recovered:
                 if constexpr (requires { r.on_disk_recovered(); }) r.on_disk_recovered();
         }
@@ -752,6 +770,24 @@ private:
             }
     }
 
+    void set_group_alarm() {
+        auto const at = timers_.first();
+        if (group_alarm_.covers(at)) return;
+        group_alarm_.set(at, [self = pointer{this}] {
+            self->group_alarm_.fired();
+            self->expire_timers(self->settings_.clock.now());
+            self->set_group_alarm();
+        });
+    }
+    void expire_timers(instant now) {
+        group_event const expired{group_event::kind::timer};
+        while (auto const due = timers_.take_due(now)) {
+            auto* const p = find(due->group);
+            if (!p || p->timer_at != due->at) continue;
+            p->timer_at = instant::max();
+            p->on_event(p->receiver, expired, certificate_);
+        }
+    }
     void set_alarm() {
         auto const at =
             sweep_.empty() ? pulse_at_ : std::min(pulse_at_, ticked_at_ + wake_budget::period);
@@ -832,6 +868,7 @@ private:
     void end_io() {
         endpoint_.reset();
         alarm_.close();
+        group_alarm_.close();
         kept_ = {};
         // A task may own the last share of a node, which calls this object when it is destroyed.
         auto const dropped = std::exchange(sweep_, {});
@@ -847,6 +884,7 @@ private:
     inbox inbox_{*this};
     std::optional<typename Policies::transport::template endpoint<strand_type, inbox>> endpoint_;
     driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
+    decltype(alarm_) group_alarm_;  ///< for `timers_`
     link_listener listener_;
     member_id self_;
     cluster_id cluster_;
@@ -866,6 +904,7 @@ private:
     link_distances distances_;
     link_budget bytes_;
     snapshot_turns turns_;
+    group_timers timers_;
     boost::unordered_map<std::uint64_t, port> ports_;
     kept_hellos kept_;
     std::vector<group_id> attached_;  ///< nodes that have yet to get their kept hellos

@@ -102,7 +102,10 @@ struct fleet_observer : observer {
     fleet_observer for_group(group_id group) const {
         return {{&oracles->at(group).snapshots}, oracles, owner};
     }
-    void on_replica_batch() const { ++owner->replica_batches; }
+    void on_replica_batch(bool is_routine) const {
+        ++owner->replica_batches;
+        if (!is_routine) ++owner->upkeep_batches;
+    }
 
     /// Puts the store of each replica under observation; see hosting::observed_by.
     template <class Store>

@@ -89,6 +89,7 @@ struct process {
     std::vector<instant> disk_threads{};
     bool is_foreign = false;            ///< its node is not of the cluster that the oracles judge
     std::uint64_t replica_batches = 0;  ///< that the replicas of its host have run
+    std::uint64_t upkeep_batches = 0;   ///< those of them that ran all steps
 
     /// Whether the oracles are told what it does.
     bool is_observed() const { return !dead && !is_foreign; }

@@ -76,6 +76,7 @@ public:
     }
     std::string local_address() const { return links_->local_address(); }
 
+    bool set_timer(instant at) { return port_ && links_->set_timer(*port_, at); }
     void set_awake(bool is_awake) {
         if (port_) links_->set_awake(*port_, is_awake);
     }

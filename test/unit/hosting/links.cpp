@@ -340,6 +340,34 @@ BOOST_AUTO_TEST_CASE(snapshots_beyond_the_bound_wait_for_their_turn) {
     BOOST_TEST(asked() == 3U);
 }
 
+BOOST_FIXTURE_TEST_CASE(each_node_gets_only_its_earliest_timer, linked) {
+    lone_replica other{host, 8};
+    auto const start = host.clock.now();
+    for (duration const delay : {70ms, 30ms, 50ms}) BOOST_TEST(node.end.set_timer(start + delay));
+    other.end.set_timer(start + 40ms);
+    host.pass(29ms);
+    BOOST_TEST(node.heard().empty());
+    host.pass(1ms);
+    BOOST_TEST(node.heard() == lines{"timer"}, each);
+    BOOST_TEST(other.heard().empty());
+    host.pass(1s);
+    BOOST_TEST(node.heard().empty());
+    BOOST_TEST(other.heard() == lines{"timer"}, each);
+}
+
+BOOST_FIXTURE_TEST_CASE(resting_cancels_a_timer_and_closing_hands_it_back, linked) {
+    lone_replica other{host, 8};
+    other.end.set_awake(true);
+    other.end.set_timer(host.clock.now() + 10ms);
+    other.end.set_awake(false);
+    host.pass(20ms);
+    BOOST_TEST(other.heard().empty());
+    other.end.set_timer(host.clock.now() + 1s);
+    host.links->close();
+    BOOST_TEST(other.heard() == lines{"timer"}, each);
+    BOOST_TEST(!other.end.set_timer(host.clock.now() + 1s));
+}
+
 // (rule: rest-skips-slow-disks)
 BOOST_FIXTURE_TEST_CASE(only_nodes_that_saw_a_slow_disk_hear_of_its_recovery, linked) {
     lone_replica other{host, 8};

@@ -84,10 +84,14 @@ public:
     /// applied since the node started, in bytes of the log.
     bool is_due(std::uint64_t applied_bytes, instant now, unsigned quarters = 0) const {
         if (!may_begin(now)) return false;
-        auto const most = interval() + quarters * (interval() / 4);
         return is_owed_ || ((asked_ || is_long_) && !replays_to_) ||
-               most <= applied_bytes - counted_;
+               bytes_until_due(applied_bytes, quarters) == 0;
     }
+    std::uint64_t bytes_until_due(std::uint64_t applied_bytes, unsigned quarters) const {
+        auto const most = interval() + quarters * (interval() / 4);
+        return most - std::min(most, new_bytes(applied_bytes));
+    }
+    bool is_replaying() const { return static_cast<bool>(replays_to_); }
     /// A member may hold the log back while it receives a snapshot. Has the log grown by two
     /// intervals since? Then it waits no longer (rule: receiving-is-progress). It always waits for
     /// `held_bytes_min`: a log goes file by file, so that to cut it sooner would free no space.

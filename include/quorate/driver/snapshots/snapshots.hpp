@@ -287,6 +287,21 @@ public:
         return is_replaced;
     }
 
+    /// After `settle`: how many more bytes the machine can apply before there is work here, unless
+    /// `begin` starts a job or the machine reaches a point.
+    std::uint64_t idle_bytes() const {
+        if (!is_at_work() || database_ || is_replacing_ || early_.is_asked()) return 0;
+        if (is_busy() || is_saving() || is_receiving() || is_due() || rests_since_) return 0;
+        if ((sender_ && !sender_->is_idle(pump_.now())) || (lender_ && !lender_->is_idle()))
+            return 0;
+        auto const& raft = *pump_.raft();
+        if (schedule_.is_replaying() || !schedule_.may_begin(pump_.now()) ||
+            raft.base().index < schedule_.cut_to() ||
+            raft.stable_index() < schedule_.newest().at.index || deadline() != instant::max())
+            return 0;
+        return schedule_.bytes_until_due(machine_.applied_bytes(), machine_.has_points());
+    }
+
     // ---- jobs
 
     bool begin(lane which) {

@@ -43,9 +43,6 @@ namespace quorate::inline v1::driver {
 template <class Policies, class Network>
 class waiters {
 public:
-    // What concerns one kind alone is asked of it. The first two exist in every batch.
-    core::on_demand<write_waiters> writes;
-    core::on_demand<read_waiters> reads;
     driver::watchers watchers;
 
     waiters(Network& network, store_lane<typename Policies::log_store>& disk,
@@ -60,14 +57,32 @@ public:
     write_budget& budget() { return write_history_.budget; }
     replica_clock& time() { return machine_.time(); }
 
+    // Each is made at its first use, so a follower without callers has neither.
+    write_waiters& writes() {
+        if (!writes_) writes_.get_or_make(machine_.traits(), write_history_).begin_batch(now_);
+        return *writes_;
+    }
+    read_waiters& reads() {
+        if (!reads_) reads_.get_or_make(read_history_).begin_batch(now_);
+        return *reads_;
+    }
+    // These two return null instead.
+    write_waiters* writes_if_any() const { return writes_ ? &*writes_ : nullptr; }
+    read_waiters* reads_if_any() const { return reads_ ? &*reads_ : nullptr; }
+    /// Whether a watcher, or a read by position, waits for entries.
+    bool awaits_entries() const {
+        return !watchers.empty() || (reads_ && reads_->awaits_positions());
+    }
+
     void begin_batch(instant now) {
         now_ = now;
-        writes.get_or_make(machine_.traits(), write_history_).begin_batch(now);
-        reads.get_or_make(read_history_).begin_batch(now);
+        if (writes_) writes_->begin_batch(now);
+        if (reads_) reads_->begin_batch(now);
         watchers.begin_batch(now);
     }
     instant deadline() const {
-        return std::min({writes->deadline(), reads->deadline(), watchers.deadline(),
+        return std::min({writes_ ? writes_->deadline() : instant::max(),
+                         reads_ ? reads_->deadline() : instant::max(), watchers.deadline(),
                          machine_.time().stamp_at()});
     }
 
@@ -76,20 +91,22 @@ public:
     /// Takes all that has gathered in the inbox since the last batch.
     template <class Pump>
     void on_requests(gathered& g, Pump& pump) {
+        if (g.empty() && !writes_ && !reads_ && watchers.empty() && now_ < time().stamp_at())
+            return;
         for (cancellation const c : g.cancelled)
             if (!cancel(g, c)) machine_.cancel(c.id);
         if (!pump.works()) return refuse(g, not_running(pump.bad()));
         // The clock is read after the requests. Otherwise a process that was stopped in between
         // would take an old state for a young one (rule: age-counts-from-the-question).
-        if (!g.reads.empty()) reads->ask_at(now_with_sleep());
+        if (!g.reads.empty()) reads().ask_at(now_with_sleep());
         if (options_.leader_wait > duration{}) give_time(g, now_ + options_.leader_wait);
         // A leader of protocol version 2 does not say the index of a write. Its caller is told when
         // an index is known that covers it (rule: seen-before-told).
-        if (writes->has_unplaced()) pump.ask_index(writes->place_by(reads->next_token()));
+        if (writes().has_unplaced()) pump.ask_index(writes().place_by(reads().next_token()));
         if (g.has_conditions) {
             pump.want_commits(core::reader_timeouts);
             bound(g.reads);
-            reads->take_conditional(g.reads, network_.cluster(), options_.core.election_timeout);
+            reads().take_conditional(g.reads, network_.cluster(), options_.core.election_timeout);
         }
         auto const& raft = *pump.raft();
         fail_if_removed(raft);
@@ -129,7 +146,7 @@ public:
     /// Gives the token to ask the core with, if any read was taken.
     std::optional<std::uint64_t> take(read_waiters::batch_type& batch) {
         bound(batch);
-        return batch.empty() ? std::nullopt : std::optional{reads->add(batch)};
+        return batch.empty() ? std::nullopt : std::optional{reads().add(batch)};
     }
     /// Cancels an operation wherever it is: among what has gathered, in a log, at the leader, or
     /// waiting for an index. False if it is not here.
@@ -138,8 +155,8 @@ public:
             if (w.write && w.write.id == c.id) return w.write.end(budget(), errc::cancelled), true;
         for (auto& r : g.reads)
             if (r.op && r.id == c.id) return complete(r.op, errc::cancelled, nullptr), true;
-        return writes->cancel_waiting(c.id) || (!c.total && writes->cancel(c.id)) ||
-               reads->cancel(c.id);
+        return writes().cancel_waiting(c.id) || (!c.total && writes().cancel(c.id)) ||
+               reads().cancel(c.id);
     }
     /// Ends with `why` all that has gathered. Nothing of it has reached a log or another node.
     void refuse(gathered& g, error_code const& why) {
@@ -155,10 +172,10 @@ public:
     template <class Raft>
     void on_parcel(parcel&& p, Raft const& raft) {
         if (std::holds_alternative<messages::forward>(p.message.body))
-            writes->on_forward(std::move(p), raft, options_.entry_bytes_max, network_);
+            writes().on_forward(std::move(p), raft, options_.entry_bytes_max, network_);
         else if (std::get<messages::forward_reply>(p.message.body).number == 0)
-            writes->drain().receive(p.message, raft, now_);
-        else writes->on_forward_reply(p, raft.start(), machine_.seen());
+            writes().drain().receive(p.message, raft, now_);
+        else writes().on_forward_reply(p, raft.start(), machine_.seen());
     }
     /// Notes whether the sender's disk is full.
     template <class Raft>
@@ -177,11 +194,11 @@ public:
     /// a watcher was among them.
     template <class Pump>
     bool on_timer(Pump& pump) {
-        writes->expire(now_);
-        reads->expire();
-        if (auto const token = reads->doubt()) pump.ask_index(token);
+        if (writes_) writes_->expire(now_);
+        if (reads_) reads_->expire();
+        if (auto const token = reads_ ? reads_->doubt() : 0) pump.ask_index(token);
         if (now_ < watchers.deadline()) return false;
-        auto const token = reads->next_token();
+        auto const token = reads().next_token();
         watchers.question(token);
         pump.ask_index(token);
         return true;
@@ -207,21 +224,21 @@ public:
     template <class Raft>
     bool holds_back(message const& m, Raft const& raft) {
         return std::holds_alternative<messages::timeout_now>(m.body) &&
-               options_.drain_before_transfer && writes->drain().hold(m, raft, network_);
+               options_.drain_before_transfer && writes().drain().hold(m, raft, network_);
     }
     /// The core's answer to the reads of a token. A follower with a full disk may never get the
     /// entries after `last`, so it sends the readers to another node.
     void released(core::read_released r, log_index last) {
-        writes->placed(r, machine_.seen());
+        writes().placed(r, machine_.seen());
         if (r.error == errc::ok && last < r.index && is_disk_full()) r.error = errc::queue_full;
         watchers.released(r);
-        budget().note_end(r.error, reads->released(r));
+        budget().note_end(r.error, reads().released(r));
     }
     /// Does the same for the reads that already wait for such entries.
     template <class Raft>
     void fail_if_disk_is_full(Raft const& raft) {
-        if (!reads->empty() && raft.current_role() != role::leader && is_disk_full())
-            reads->fail_after(raft.last_index(), errc::queue_full);
+        if (reads_ && !reads_->empty() && raft.current_role() != role::leader && is_disk_full())
+            reads().fail_after(raft.last_index(), errc::queue_full);
     }
     bool is_disk_full() { return disk_level::full <= disk_level_of(options_.id); }
     /// Role, term or leader changed: what was taken in the office before can no longer end as it
@@ -230,13 +247,13 @@ public:
     void on_office_changed(Raft const& raft) {
         office const now{raft.current_role() == role::leader, raft.current_term(), raft.leader()};
         if (office_.leading && (!now.leading || now.term != office_.term))
-            writes->lose_office(raft.self(), network_);
+            writes().lose_office(raft.self(), network_);
         if (now.leader != office_.leader || now.term != office_.term) {
-            writes->lose_leader();
-            reads->lose_leader(raft.commit());
+            writes().lose_leader();
+            reads().lose_leader(raft.commit());
             if (!now.leader) watchers.lose_leader();
-            writes->end_pause();
-            reads->end_pause();
+            writes().end_pause();
+            reads().end_pause();
         }
         office_ = now;
         office_since_ = now_;
@@ -246,19 +263,19 @@ public:
     /// Nor does it get another leader for the calls that wait for one.
     template <class Raft>
     void fail_if_removed(Raft const& raft) {
-        if (watchers.empty() && !reads->awaits_positions() && !awaits_leader()) return;
+        if (!awaits_entries() && !awaits_leader()) return;
         if (!raft.is_removed()) return;
         auto const why = removed();
         watchers.end_all(why);
-        reads->fail_positions(why);
+        reads().fail_positions(why);
         if (raft.leader()) return;
-        writes->fail_queued(why);
-        reads->fail_queued(why);
+        writes().fail_queued(why);
+        reads().fail_queued(why);
     }
 
     void release_memory() {
-        if (writes->empty()) writes.reset();
-        if (reads->empty()) reads.reset();
+        if (writes_ && writes_->empty()) writes_.reset();
+        if (reads_ && reads_->empty()) reads_.reset();
         watchers.release_memory();
     }
 
@@ -271,19 +288,19 @@ public:
         auto const unknown =
             as_error_code(errc::outcome_unknown, "the outcome is not known: " + message_of(why));
         if (raft) {
-            writes->refuse_arrivals(raft->self(), errc::not_running, network_);
-            writes->lose_office(raft->self(), network_, unknown);
+            writes().refuse_arrivals(raft->self(), errc::not_running, network_);
+            writes().lose_office(raft->self(), network_, unknown);
         }
-        writes->lose_leader(unknown);
-        writes->end_waiting(why);
-        reads->fail_all(why);
+        writes().lose_leader(unknown);
+        writes().end_waiting(why);
+        reads().fail_all(why);
         watchers.end_all(why);
     }
     /// The execution context is gone: destroys all handlers uncalled.
     void drop() {
-        writes.reset();
+        writes_.reset();
         watchers.drop();
-        reads.reset();
+        reads_.reset();
     }
 
 private:
@@ -316,7 +333,7 @@ private:
     /// Refuses the writes of an overloaded host, except for urgent ones at a bounded rate
     /// (rule: renewals-pass-limits). True if any write is left.
     bool admit_urgent(gathered& g) {
-        if (writes->keep_own_to(g, {.backlog = write_pressure::ordinary}) &&
+        if (writes().keep_own_to(g, {.backlog = write_pressure::ordinary}) &&
             network_.host().take_urgent_turn(false))
             return true;
         refuse_writes(g, errc::queue_full);
@@ -326,18 +343,19 @@ private:
     template <class Pump>
     void propose(gathered& g, Pump& pump) {
         auto const& raft = *pump.raft();
-        writes->keep_to_level(g, raft);
-        auto commands = writes->commands(g);
+        if (g.writes.empty() && !writes().has_arrivals()) return;
+        writes().keep_to_level(g, raft);
+        auto commands = writes().commands(g);
         if (commands.empty()) return;
         if (keep_to_limits(g, limits_now(pump), commands.size(), raft.self()))
-            commands = writes->commands(g);
+            commands = writes().commands(g);
         if (commands.empty()) return;
         // The clock was read after these commands arrived (rule: stamps-are-fresh).
         auto const stamp = time() ? stamp_for(raft) : bytes_view{};
-        if (!stamp.empty()) commands = writes->after_stamp(stamp);
+        if (!stamp.empty()) commands = writes().after_stamp(stamp);
         auto const why = pump.append(
-            commands, [&](log_index at) { writes->proposed(g, stamp.empty() ? at : next(at)); });
-        if (why != errc::ok) writes->reject(g, why, raft.self(), network_);
+            commands, [&](log_index at) { writes().proposed(g, stamp.empty() ? at : next(at)); });
+        if (why != errc::ok) writes().reject(g, why, raft.self(), network_);
         else network_.host().on_writes_begun(commands.size());
     }
     template <class Raft>
@@ -383,8 +401,8 @@ private:
         auto after_all = limits;
         after_all.log.used += budget().bytes() + count * entry_header_size;
         if (refusal_of(after_all, {}) == errc::ok) return false;
-        writes->reject_by(g, self, network_, [&](bytes_view command) {
-            auto const kind = writes->kind_of(command, limits);
+        writes().reject_by(g, self, network_, [&](bytes_view command) {
+            auto const kind = writes().kind_of(command, limits);
             auto const why = refusal_of(limits, kind);
             if (why != errc::ok) return why;
             if (limits.is_rationed(kind) && !time().take_reserve()) return limits.disk_error();
@@ -396,13 +414,13 @@ private:
     /// As any other node: sends them to the leader.
     template <class Raft>
     void forward(gathered& g, Raft const& raft) {
-        writes->refuse_arrivals(raft.self(), errc::not_leader, network_);
+        writes().refuse_arrivals(raft.self(), errc::not_leader, network_);
         if (g.writes.empty()) return;
         // An election takes one to two timeouts. It does not help a node that was removed.
         auto const election = 2 * options_.core.election_timeout;
         auto const succeeded = raft.is_removed() ? now_ : now_ + election;
         if (raft.leader()) network_.host().on_writes_begun(g.writes.size());
-        writes->forward(g, raft, now_ + options_.forward_timeout, succeeded, network_);
+        writes().forward(g, raft, now_ + options_.forward_timeout, succeeded, network_);
     }
     /// If no leader can be asked, what has gathered waits as long as it may; what may not wait
     /// stays in `g`, and is refused. Otherwise what has waited is added to `g`, and goes first.
@@ -417,21 +435,24 @@ private:
         bool const is_lost = raft.has_just_lost_leader(now_);
         bool const can_ask = !is_lost && ((leader && !is_new) || network_.reaches(leader));
         if (raft.current_role() == role::leader || can_ask) {
-            writes->resume(g);
-            return reads->resume(g.reads);
+            writes().resume(g);
+            if (reads_) reads_->resume(g.reads);
+            return;
         }
         // After a leader's death, callers wait for the election, even if it is not an early one.
         auto const wait = (is_lost ? 2 : 1) * options_.core.election_timeout;
         if ((leader || is_lost) && options_.leader_wait < wait) give_time(g, now_ + wait);
         if (!raft.is_removed()) {
-            writes->await_leader(g);
+            writes().await_leader(g);
             bound(g.reads);
-            reads->await_leader(g.reads);
+            reads().await_leader(g.reads);
         } else if (!leader) {
             refuse(g, removed());
         }
     }
-    bool awaits_leader() const { return writes->awaits_leader() || reads->awaits_leader(); }
+    bool awaits_leader() const {
+        return (writes_ && writes_->awaits_leader()) || (reads_ && reads_->awaits_leader());
+    }
     /// What has gathered may wait for a leader until then.
     static void give_time(gathered& g, instant until) {
         for (auto& w : g.writes) w.write.give_up = until;
@@ -443,7 +464,7 @@ private:
             "this node was removed from its cluster: send the request to a member");
     }
     void bound(read_waiters::batch_type& batch) {
-        while (!batch.empty() && options_.reads_max < reads->size() + batch.size()) {
+        while (!batch.empty() && options_.reads_max < reads().size() + batch.size()) {
             if (batch.back().op) complete(batch.back().op, errc::queue_full, nullptr);
             budget().note_end(errc::queue_full);
             batch.pop_back();
@@ -467,6 +488,8 @@ private:
 
     write_history write_history_;
     read_history read_history_;
+    core::on_demand<write_waiters> writes_;
+    core::on_demand<read_waiters> reads_;
     Network& network_;
     store_lane<typename Policies::log_store>& disk_;
     machine_lane<Policies>& machine_;

@@ -90,6 +90,7 @@ public:
         arrived_.push_back({origin, std::move(p.body)});
     }
 
+    bool has_arrivals() const { return !arrived_.empty(); }
     /// The commands of all writes that have gathered, own ones first; valid until the next call.
     std::span<bytes_view const> commands(gathered const& own) {
         commands_.clear();

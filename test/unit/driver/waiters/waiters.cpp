@@ -95,26 +95,26 @@ struct fixture {
         batch.push_back(read(n));
         auto const token = waiters.take(batch);
         BOOST_REQUIRE(token.has_value());
-        waiters.reads->released({*token, errc::ok, at});
+        waiters.reads().released({*token, errc::ok, at});
     }
     /// Starts a batch at this time.
     void at(int millisecond) {
         instant const now{std::chrono::milliseconds{millisecond}};
         waiters.begin_batch(now);
-        waiters.reads->ask_at(now);
+        waiters.reads().ask_at(now);
     }
     /// Asks the leader for a read, and returns the token of the question.
     std::uint64_t ask(std::size_t n) {
         std::vector<driver::pending_read> batch;
         batch.push_back(read(n));
-        return waiters.reads->add(batch);
+        return waiters.reads().add(batch);
     }
     /// Whether a read with this condition is taken without a new question to the leader.
     bool takes(std::size_t n, driver::read_condition const& condition) {
         std::vector<driver::pending_read> batch;
         batch.push_back(read(n));
         batch.back().condition = std::make_unique<driver::read_condition>(condition);
-        waiters.reads->take_conditional(batch, condition.seen.cluster, {});
+        waiters.reads().take_conditional(batch, condition.seen.cluster, {});
         return batch.empty();
     }
     bool takes_aged(std::size_t n, int milliseconds) {
@@ -123,7 +123,7 @@ struct fixture {
     /// How many reads run when the log is applied up to an index.
     std::size_t ready_at(log_index applied) {
         driver::read_waiters::batch_type ready;
-        waiters.reads->take_ready(applied, ready);
+        waiters.reads().take_ready(applied, ready);
         return ready.size();
     }
     void run() {
@@ -149,7 +149,7 @@ BOOST_AUTO_TEST_CASE(
             (d.ended[0] == (leader_lost ? std::optional{errc::leadership_lost} : std::nullopt)));
         BOOST_TEST(!d.ended[1].has_value());  // its entry is committed here: it will be applied
         driver::read_waiters::batch_type ready;
-        d.waiters.reads->take_ready({4}, ready);
+        d.waiters.reads().take_ready({4}, ready);
         BOOST_TEST(ready.size() == 1U);
     }
 }
@@ -161,7 +161,7 @@ BOOST_AUTO_TEST_CASE(a_node_without_a_cluster_calls_no_position_foreign) {
         batch.push_back(d.read(n));
         batch.back().condition =
             std::make_unique<driver::read_condition>(driver::read_condition{{{7, 7}, {1}}, {}});
-        d.waiters.reads->take_conditional(batch, {n, n}, {});
+        d.waiters.reads().take_conditional(batch, {n, n}, {});
     }
     d.run();
     BOOST_TEST((d.ended[0] == errc::no_leader));
@@ -201,7 +201,7 @@ BOOST_AUTO_TEST_CASE(a_slow_answer_is_as_old_as_its_question) {
     d.at(1500);
     BOOST_TEST(!d.takes_aged(1, 500));
     BOOST_TEST(d.takes_aged(1, 501));  // it shares the question in flight
-    d.waiters.reads->released({token, errc::ok, {4}});
+    d.waiters.reads().released({token, errc::ok, {4}});
     BOOST_TEST(!d.takes_aged(2, 500));
     BOOST_TEST(d.takes_aged(2, 501));
 }
@@ -209,7 +209,7 @@ BOOST_AUTO_TEST_CASE(a_slow_answer_is_as_old_as_its_question) {
 BOOST_AUTO_TEST_CASE(a_question_that_failed_confirms_no_state) {
     fixture d;
     d.at(1000);
-    d.waiters.reads->released({d.ask(0), errc::leadership_lost, {}});
+    d.waiters.reads().released({d.ask(0), errc::leadership_lost, {}});
     BOOST_TEST(!d.takes_aged(1, 500));
 }
 
@@ -229,7 +229,7 @@ BOOST_AUTO_TEST_CASE(an_uncommitted_index_is_forgotten_with_its_leader) {
         fixture d;
         d.at(1000);
         d.released(0, {4});
-        d.waiters.reads->lose_leader({commit});
+        d.waiters.reads().lose_leader({commit});
         BOOST_TEST(d.takes_aged(1, 500) == (commit == 4));
     }
 }
@@ -245,10 +245,10 @@ BOOST_AUTO_TEST_CASE(a_read_by_position_is_cancelled_in_any_order_of_ids) {
     for (auto const& ids : {std::vector<std::size_t>{0, 1, 3}, std::vector<std::size_t>{3, 0, 1}}) {
         fixture d;
         for (auto const id : ids) BOOST_REQUIRE(d.takes(id, {{{1, 1}, {4}}, {}}));
-        BOOST_TEST(!d.waiters.reads->cancel(2));
-        BOOST_TEST(d.waiters.reads->cancel(3));
-        BOOST_TEST(!d.waiters.reads->cancel(3));
-        BOOST_TEST(d.waiters.reads->cancel(1));
+        BOOST_TEST(!d.waiters.reads().cancel(2));
+        BOOST_TEST(d.waiters.reads().cancel(3));
+        BOOST_TEST(!d.waiters.reads().cancel(3));
+        BOOST_TEST(d.waiters.reads().cancel(1));
         BOOST_TEST(d.ready_at({4}) == 1U);
     }
 }
@@ -276,7 +276,7 @@ BOOST_FIXTURE_TEST_CASE(entries_from_the_disk_wait_while_a_snapshot_waits_for_a_
         static log_index last_index() { return {6}; }
         static std::optional<term> term_at(log_index) { return term{1}; }
     } raft;
-    auto const begin = [&] { return lane.begin(raft, *waiters.reads, false, {}, {}); };
+    auto const begin = [&] { return lane.begin(raft, &waiters.reads(), false, {}, {}); };
     lane.start_at({5}, {});
     BOOST_REQUIRE(!begin());  // it asks the disk for entry 6
     lane.stay_within_disk(true);
@@ -286,7 +286,7 @@ BOOST_FIXTURE_TEST_CASE(entries_from_the_disk_wait_while_a_snapshot_waits_for_a_
     raft.stable = {6};
     BOOST_REQUIRE(begin());
     lane.run();
-    BOOST_TEST(!lane.end(*waiters.reads));
+    BOOST_TEST(!lane.end(&waiters.reads()));
     BOOST_TEST(lane.applied().value == 6U);
 }
 
