@@ -5,7 +5,7 @@
 
 Each process has a replica of every group, the default options and two threads for the disk. Writes
 are durable and have 256 bytes. CPU time and memory are those of all processes, including the
-callers. The parts compare_idle and compare_busy give dragonboat the same work."""
+callers. The parts busy, compare_idle and compare_busy give dragonboat the same work."""
 import argparse
 import collections
 import contextlib
@@ -42,8 +42,6 @@ IDLE_CPU = Figure("idle CPU, s a minute", 10)
 MEMORY = Figure("KiB for each idle replica", 20)
 CREATE = Figure("creating, until all have leaders, s", 1)
 REOPEN = Figure("reopening after SIGKILL, until all have leaders, s", 1)
-COMMITS = Figure("commits a second", 10, is_more_better=True)
-P99 = Figure("p99, ms", 5)
 FAILOVER = Figure("SIGKILL of a host, until all have committed, s", 1)
 COMMITS_OF_ONE = Figure("commits a second with one group", 2, is_more_better=True)
 
@@ -119,13 +117,13 @@ def p99(histogram: collections.Counter[str]) -> int:
     raise AssertionError("no write was acknowledged")
 
 
-def load(hosts: Sequence[Host]) -> Load:
+def load(hosts: Sequence[Host], seconds: float = LOAD_SECONDS) -> Load:
     """Each host writes to the groups that it leads, with its share of the writes in flight."""
     leading = each(hosts, "leading")
     before, began = cpu_seconds(hosts), time.monotonic()
     for host, count in zip(hosts, leading, strict=True):
         host.call("load_led", round(WRITES_IN_FLIGHT * count / max(1, sum(leading))))
-    time.sleep(LOAD_SECONDS)
+    time.sleep(seconds)
     outcomes = counts(hosts, "finish")
     took, used = time.monotonic() - began, cpu_seconds(hosts) - before
     slow = p99(counts(hosts, "latencies"))
@@ -168,6 +166,7 @@ class Bench(Parts):
         self.quorate = Library("quorate", given.server, 1, wait_for_rest)
         self.dragonboat = given.dragonboat and Library(
             "dragonboat", given.dragonboat, 3, lambda *_: time.sleep(QUIESCE_SECONDS))
+        self.baseline = given.baseline and Library("baseline", given.baseline, 1, wait_for_rest)
         self.directory = given.dir
         self.turns = given.turns
         self.huge_groups = given.huge
@@ -265,17 +264,6 @@ class Bench(Parts):
             self.report(f"{how.name}: all {MANY:,} groups have leaders after {took:.1f} s",
                         took <= 10, "10 s")
 
-    def busy(self) -> None:
-        for groups, cpu_max in (1, 10), (1000, 40), (MANY, 100):
-            with self.resting(groups) as hosts:
-                got = load(hosts)
-                self.report(f"{groups:,} busy: {got.per_second:,.0f} commits a second, "
-                            f"{got.cpu_microseconds:.1f} us of CPU each, "
-                            f"p99 {number(got.p99_milliseconds)} ms; "
-                            f"failed: {described(got.failed) or 'none'}",
-                            not got.failed and got.cpu_microseconds <= cpu_max,
-                            f"{cpu_max} us, and no write fails")
-
     def overload(self) -> None:
         for groups in MANY, 3000:  # all of the latter may be awake
             with self.resting(groups) as hosts:
@@ -312,6 +300,34 @@ class Bench(Parts):
 
     # ---- beside dragonboat
 
+    def busy(self) -> None:
+        for groups, cpu_max in (1, 1.0), (COMPARED, 0.5), (MANY, 0.6):
+            peers = [self.baseline, self.dragonboat if groups == COMPARED else None]
+            loads = self.write_in_turns([self.quorate, *filter(None, peers)], groups)
+            for peer in filter(None, peers):
+                pairs = list(zip(loads[self.quorate], loads[peer], strict=True))
+                rate = statistics.median(a.per_second / b.per_second for a, b in pairs)
+                cpu = statistics.median(a.cpu_microseconds / b.cpu_microseconds for a, b in pairs)
+                line = f"{groups:,} groups / {peer.name}: rate {rate:.2f}, CPU {cpu:.2f}"
+                if peer is self.baseline:
+                    self.report(line, cpu <= cpu_max, f"CPU {cpu_max}")
+                else:
+                    self.report(line, rate >= 10, "rate 10")
+
+    def write_in_turns(self, libraries: list[Library], groups: int) -> dict[Library, list[Load]]:
+        loads: dict[Library, list[Load]] = {library: [] for library in libraries}
+        for turn in range(self.turns):
+            for library in reversed(libraries) if turn % 2 else libraries:
+                with self.empty_hosts(library) as hosts:
+                    library.create(hosts, groups)
+                    loads[library].append(self.settle_and_load(library, hosts, groups))
+        for library, found in loads.items():
+            figures = [(x.per_second, x.cpu_microseconds, x.p99_milliseconds) for x in found]
+            rate, cpu, slow = (number(statistics.median(x)) for x in zip(*figures, strict=True))
+            self.report(f"{groups:,} groups, {library.name}: {rate} commits a second, "
+                        f"{cpu} us of CPU each, p99 {slow} ms")
+        return loads
+
     def compare_idle(self) -> None:
         self.compare(self.idle_turn, 1)  # a turn takes minutes, and its figures vary little
 
@@ -341,29 +357,32 @@ class Bench(Parts):
             return {IDLE_CPU: idle_cpu_seconds(hosts),
                     MEMORY: (resident_kib(hosts) - empty) / COMPARED}
 
-    def busy_turn(self, library: Library) -> dict[Figure, float]:
-        def settle_and_load(hosts: list[Host]) -> Load:
+    def settle_and_load(self, library: Library, hosts: list[Host], groups: int) -> Load:
+        if library is self.dragonboat:
             time.sleep(3)  # leadership may still move
-            got = load(hosts)
-            if got.failed:
-                self.report(f"{library.name}: failed writes: {described(got.failed)}",
-                            library is not self.quorate, "no write fails")
-            return got
+        else:
+            wait_for_rest(hosts, groups)
+        got = load(hosts, LOAD_SECONDS / 2)
+        if got.failed:
+            self.report(f"{library.name}: failed writes: {described(got.failed)}",
+                        library is not self.quorate, "no write fails")
+        return got
 
+    def busy_turn(self, library: Library) -> dict[Figure, float]:
         with self.empty_hosts(library) as hosts:
             created = seconds_of(lambda: library.create(hosts, COMPARED))
             kill_all(hosts)
             reopened = seconds_of(lambda: start_all(hosts))
             reopened += seconds_of(lambda: wait_for_leaders(hosts, COMPARED))
-            many = settle_and_load(hosts)
+            self.settle_and_load(library, hosts, COMPARED)
             leading = each(hosts, "leading")
             hosts.pop(leading.index(max(leading))).kill()
             failover = seconds_of(lambda: hosts[0].call("write_all"))
         with self.empty_hosts(library) as hosts:
             library.create(hosts, 1)
-            one = settle_and_load(hosts)
-        return {COMMITS: many.per_second, P99: many.p99_milliseconds, CREATE: created,
-                REOPEN: reopened, FAILOVER: failover, COMMITS_OF_ONE: one.per_second}
+            one = self.settle_and_load(library, hosts, 1)
+        return {CREATE: created, REOPEN: reopened, FAILOVER: failover,
+                COMMITS_OF_ONE: one.per_second}
 
 
 PARTS = ["overload", "overload_without_bound", "failover", "spread", "life_cycle", "busy", "idle",
@@ -382,7 +401,8 @@ def main() -> None:
     parser.add_argument("--dir", default=tempfile.gettempdir(), help="where the logs are written")
     parser.add_argument("--only", nargs="+", choices=PARTS, default=PARTS)
     parser.add_argument("--dragonboat", help="the program dragonboat_server")
-    parser.add_argument("--turns", type=positive, default=7, help="of the part compare_busy")
+    parser.add_argument("--baseline", help="the program group_server of d70280c1")
+    parser.add_argument("--turns", type=positive, default=7, help="of busy and compare_busy")
     parser.add_argument("--huge", type=positive, default=100_000, metavar="GROUPS",
                         help="of the part huge")
     given = parser.parse_args()
