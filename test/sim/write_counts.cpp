@@ -27,15 +27,16 @@ struct counted_fleet : sim::fleet {
     };
 
     counted_fleet(std::size_t count, duration round_trip)
-        : sim::fleet{1, {.cluster = {.segment_bytes = 4U << 20U}, .log_slack_bytes = 64U << 20U}} {
+        : sim::fleet{1,
+                     {.cluster = {.segment_bytes = 4U << 20U, .snapshot_log_bytes = 64U << 10U},
+                      .log_slack_bytes = 64U << 20U}} {
         BOOST_REQUIRE(start_all());
         for (std::size_t i = 0; i < count; ++i)
             program.create(sim::majority_among({{1}, {2}, {3}}), {{1 + i % 3}});
         checks.settles();
-        checks.commits();
+        for (auto& g : groups()) write(refresh(g));
         net().faults.delay_least = net().faults.delay_most = round_trip / 2;
         run_for(3s);
-        for (auto& g : groups()) refresh(g);
     }
     ~counted_fleet() { BOOST_TEST(oracle().violation().empty(), oracle().violation()); }
 
@@ -161,6 +162,12 @@ BOOST_FIXTURE_TEST_CASE(a_follower_without_readers_lags_a_third_of_a_timeout, re
     BOOST_TEST(has_applied());
 }
 
+BOOST_FIXTURE_TEST_CASE(a_follower_that_applies_at_rest_takes_its_due_snapshot, read_follower) {
+    group.write(leader, 2 * options().cluster.snapshot_log_bytes, [](error_code) {});
+    run_for(5s);
+    BOOST_TEST(group.status(follower).snapshots.bytes != 0U);
+}
+
 BOOST_FIXTURE_TEST_CASE(a_linearizable_read_takes_one_round_trip, read_follower) {
     await_write();
     await_write();
@@ -189,6 +196,7 @@ BOOST_FIXTURE_TEST_CASE(an_aged_read_keeps_its_follower_prompt_for_a_minute, rea
 
 BOOST_FIXTURE_TEST_CASE(a_watcher_is_prompt_however_long_it_has_waited, read_follower) {
     await_write();
+    run_for(one_way);
     group.node(follower).async_changes(group.node(leader).seen(), [](error_code, auto const&) {});
     run_for(2 * one_way + slack);
     BOOST_TEST(has_applied());

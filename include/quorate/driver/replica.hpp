@@ -296,6 +296,7 @@ public:
     }
     /// Takes the place of `run` and `end` for the sync of a shared log, whose outcome is known.
     void end_shared_sync() {
+        note_readers();
         if constexpr (events::heard_by<observer_type, events::disk_used>) {
             run_disk();
         } else if (auto const upto = disk_.run_shared_sync(pump_.now())) {
@@ -540,7 +541,7 @@ private:
     // ---- the state machine
 
     /// Starts the next turn, if none is in flight. A machine without an executor of its own takes
-    /// it in place. True if another one may follow at once.
+    /// it in place. True if another turn, or upkeep, should follow at once.
     template <class Engine>
     bool use_machine(Engine& engine) {
         if (!is_open() || !pump_.works()) return false;
@@ -558,6 +559,9 @@ private:
         }
         machine_.run();
         end_turn();
+        // A lazy follower applies as it begins to rest, and then gets no batch for a long time.
+        if constexpr (pump_type::rests)
+            if (is_idle() && upkeep_at_ <= handled_bytes()) return true;
         return !pump_.bad() && machine_.has_more(*pump_.raft());
     }
     /// A node that stops waits only so long for a deferred `apply`: the thread that would finish it
@@ -731,6 +735,7 @@ private:
     /// A sync that failed ends the store: what it covered may be lost (rule: failed-sync-is-final).
     void on_synced(disk_answer& a) {
         if (a.bad) return pump_.fail(std::move(a.bad));
+        note_readers();
         if (a.upto) pump_.on_durable(a.upto);
         else if (a.what == disk_call::sync) machine_.count_mark();
     }
