@@ -116,7 +116,9 @@ struct read_follower : counted_fleet {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(a_write_to_one_of_a_thousand_busy_groups_is_cheap) {
-    counted_fleet f{1000, 10ms};
+    counted_fleet f{1000, 1ms};
+    // As in the benchmark, the CPU limits the rate, so some inputs share a batch.
+    for (std::size_t n = 1; n <= f.size(); ++n) f.at(n).process->cost_per_look = 10us;
     f.begin_load();
     f.run_for(500ms);
     auto const each = f.cost_per_write(1s);  // which has one quorum check of each group
@@ -131,7 +133,7 @@ BOOST_AUTO_TEST_CASE(a_write_to_a_resting_group_takes_eight_messages_at_any_dist
         for (auto& g : f.groups()) f.write(g);
         auto const each = f.cost_per_write(5s);
         BOOST_TEST(each.messages <= 8.0);
-        BOOST_TEST(each.batches <= 14.0);
+        BOOST_TEST(each.batches <= 13.0);
     }
 }
 
