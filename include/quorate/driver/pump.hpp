@@ -445,7 +445,7 @@ private:
         waiters_.fail_if_disk_is_full(*raft_);
         for (auto const& r : effects.reads) waiters_.released(r, raft_->last_index());
         if (effects.fetch) add_news().fetch = effects.fetch;
-        if (effects.office_changed) has_upkeep_ = true;
+        has_upkeep_ = has_upkeep_ || effects.office_changed;
         if (effects.office_changed) waiters_.on_office_changed(*raft_);
         if (effects.configuration_changed) add_news().configuration_changed = true;
         if (effects.transfer_ended) add_news().transfer_ended = effects.transfer_ended;

@@ -78,7 +78,8 @@ using any_request =
 /// engine runs the jobs that block, and calls `on_timer` at `deadline()`. Used on the node's
 /// strand, except what says otherwise.
 ///
-/// A batch is `begin_batch`, at most one of `on`, `on_timer` and `end`, `run_batch`, `end_batch`.
+/// A batch is `begin_batch`, at most one of `on`, `on_timer`, `end` and `end_shared_sync`, then
+/// `run_batch` and `end_batch`.
 template <class Policies>
 class replica {
 public:

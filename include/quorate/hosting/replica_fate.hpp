@@ -29,7 +29,7 @@ inline constexpr condition has_left_its_group{
     [](node_status const& s, std::uint64_t) { return s.removed && !s.is_leader(); }, 0, false};
 
 inline constexpr condition is_in_its_group{
-    [](node_status const& s, std::uint64_t) { return !has_left_its_group.holds(s, 0); }};
+    [](node_status const& s, std::uint64_t) { return !has_left_its_group.holds(s, 0); }, 0, false};
 
 /// The group's first configuration is committed, so the group survives the failures that its quorum
 /// system tolerates (rule: created-means-committed).

@@ -36,7 +36,7 @@ constexpr condition over(office const& o) {
     return {[](node_status const& s, std::uint64_t term) {
                 return !s.is_leader() || s.term.value != term;
             },
-            o.term.value};
+            o.term.value, false};
 }
 
 }  // namespace until

@@ -244,7 +244,7 @@ public:
         return next - std::min(next, covered);
     }
 
-    // ---- in each batch, before the disk and the machine get their work
+    // ---- in each batch that is not routine, before the disk and the machine get their work
 
     /// True if a snapshot has replaced the state of the machine.
     bool settle() {
