@@ -28,7 +28,7 @@ struct counted_fleet : sim::fleet {
 
     counted_fleet(std::size_t count, duration round_trip)
         : sim::fleet{1,
-                     {.cluster = {.segment_bytes = 4U << 20U, .snapshot_log_bytes = 64U << 10U},
+                     {.cluster = {.segment_bytes = 4U << 20U, .snapshot_log_bytes = 32U << 10U},
                       .log_slack_bytes = 64U << 20U}} {
         BOOST_REQUIRE(start_all());
         for (std::size_t i = 0; i < count; ++i)
@@ -165,7 +165,7 @@ BOOST_FIXTURE_TEST_CASE(a_follower_without_readers_lags_a_third_of_a_timeout, re
 }
 
 BOOST_FIXTURE_TEST_CASE(a_follower_that_applies_at_rest_takes_its_due_snapshot, read_follower) {
-    group.write(leader, 2 * options().cluster.snapshot_log_bytes, [](error_code) {});
+    for (int i = 0; i < 1000; ++i) write(group);  // due by the log's size, not by the commands'
     run_for(5s);
     BOOST_TEST(group.status(follower).snapshots.bytes != 0U);
 }
