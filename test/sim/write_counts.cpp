@@ -16,8 +16,6 @@ BOOST_AUTO_TEST_SUITE(sim_write_counts)
 using namespace quorate;
 using namespace std::chrono_literals;
 
-namespace {
-
 /// Resting groups on three hosts, with the default timers.
 struct counted_fleet : sim::fleet {
     struct cost {
@@ -113,8 +111,6 @@ struct read_follower : counted_fleet {
     std::size_t follower = leader % 3 + 1;
 };
 
-}  // namespace
-
 BOOST_AUTO_TEST_CASE(a_write_to_one_of_a_thousand_busy_groups_is_cheap) {
     counted_fleet f{1000, 1ms};
     // As in the benchmark, the CPU limits the rate, so some inputs share a batch.
@@ -165,7 +161,7 @@ BOOST_FIXTURE_TEST_CASE(a_follower_without_readers_lags_a_third_of_a_timeout, re
 }
 
 BOOST_FIXTURE_TEST_CASE(a_follower_that_applies_at_rest_takes_its_due_snapshot, read_follower) {
-    for (int i = 0; i < 1000; ++i) write(group);  // due by the log's size, not by the commands'
+    for (int i = 0; i < 1000; ++i) write(group);
     run_for(5s);
     BOOST_TEST(group.status(follower).snapshots.bytes != 0U);
 }

@@ -13,8 +13,6 @@ BOOST_AUTO_TEST_SUITE(core_lazy_commit)
 using namespace quorate;
 using namespace std::chrono_literals;
 
-namespace {
-
 struct lazy_group : test::idle_group {
     using idle_group::idle_group;
 
@@ -25,8 +23,6 @@ struct lazy_group : test::idle_group {
         run(10ms);
     }
 };
-
-}  // namespace
 
 BOOST_FIXTURE_TEST_CASE(a_lazy_follower_learns_the_commit_from_the_next_heartbeat, lazy_group) {
     write();

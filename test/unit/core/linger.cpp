@@ -13,8 +13,6 @@ BOOST_AUTO_TEST_SUITE(core_linger)
 using namespace quorate;
 using namespace std::chrono_literals;
 
-namespace {
-
 /// Its leader has just postponed the heartbeat timer.
 struct busy_group : test::idle_group {
     busy_group() {
@@ -29,8 +27,6 @@ struct busy_group : test::idle_group {
         }
     }
 };
-
-}  // namespace
 
 BOOST_FIXTURE_TEST_CASE(a_busy_group_stays_awake_with_one_heartbeat_per_timeout, busy_group) {
     (*this)[first].saved({{2}, 1, 77});
