@@ -181,6 +181,8 @@ if(LINUX AND NOT QUORATE_SANITIZE)
         <quoratectl>)
     quorate_check(group_restores 900 "${here}/servers/groups/restores.py" <shard_server>
         <quoratectl>)
+    quorate_check(group_threads 900 "${here}/servers/groups/threads.py" <shard_server>
+        <quoratectl>)
     quorate_check(serve_groups 600 "${here}/servers/groups/served.py" <shard_server> <quoratectl>
         <inspect>)
     quorate_check(large_store 900 LONG "${here}/servers/groups/large_store.py"

@@ -74,6 +74,7 @@ public:
 
     /// None if the log has no label yet, or has lost it.
     quorate::node_id id() const { return id_; }
+    hosting::thread_share thread() const { return thread_; }
     /// The number of the catalog's own group; none if the host has no catalog.
     quorate::group_id catalog() const { return catalog_; }
     std::vector<quorate::group_id> groups() const { return images_.groups(); }
@@ -100,7 +101,7 @@ private:
                 quorate::errc::store_corrupt,
                 "the label is missing, which is the log's record of its host; the log is damaged, "
                 "so replace this host with one that has a new ID and an empty directory"};
-        auto [id, bad] = hosting::records::decode_label(found.front().payload.view());
+        auto [id, bad] = hosting::records::decode_label(found.front().payload.view(), &thread_);
         id_ = id;
         return std::move(bad);
     }
@@ -122,6 +123,7 @@ private:
 
     std::string directory_;
     quorate::node_id id_;
+    hosting::thread_share thread_;
     quorate::group_id catalog_;
     stores::log_state state_;  ///< of the shared log
     hosting::image_list images_;

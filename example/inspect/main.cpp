@@ -11,6 +11,7 @@
 #include <iterator>
 #include <kv/quorum.hpp>
 #include <quorate/codec.hpp>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/node/rehearsal.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/progress_line.hpp>
@@ -180,6 +181,9 @@ void inspect_host(options const& o, inspect::log_findings const& log,
                   ending& out) {
     auto& r = out.report;
     r["host"] = host.id().value;
+    if (auto const t = host.thread(); t.count != 1)
+        r["thread"] = quorate::codecs::concat(
+            {t.index, " of ", t.count, "; inspect the host's directory and each thread-* in it"});
     if (host.catalog()) r["catalog_group"] = host.catalog().value;
     r["store"] = quorate::to_text(log.image().state.identity.store);
     r["starts"] = log.image().state.start.value;

@@ -228,6 +228,24 @@ with_large_store() { # with_large_store SCRIPT [OPTION...]
     check packages_install stores && built demo large_store large_store_client quoratectl &&
         check "$groups/$1" $demo/{large_store,large_store_client,quoratectl} "${@:2}"
 }
+run_threads() { # 25: placement, backups, restores, databases and TLS with --threads 2
+    built demo shard_server quoratectl && built clang inspect group_client serve_groups_sample ||
+        return
+    check $groups/threads.py $demo/{shard_server,quoratectl} --sample $clang/serve_groups_sample
+    local -x QUORATE_SERVER_THREADS=2
+    local script
+    for script in restores recovery operation repair; do
+        check "$groups/$script.py" $demo/{shard_server,quoratectl}
+    done
+    check $groups/catalog.py $demo/{shard_server,quoratectl} $clang/group_client
+    check $groups/served.py $demo/{shard_server,quoratectl} $clang/quorate_inspect
+    with_large_store large_store.py --restore
+}
+run_threads_tsan() { # 10: hosts with several threads under TSan
+    built demo quoratectl && built clang-node-tsan shard_server &&
+        check "${fixed_addresses[@]}" $groups/threads.py build/clang-node-tsan/bin/shard_server \
+            $demo/quoratectl
+}
 run_large_groups() { # 30: serves, moves and restores 4 GiB on RocksDB; needs 25 GB of disk
     with_large_store large_store.py --mib 4096 --restore
 }
@@ -243,6 +261,8 @@ run_small_disks() { # 5: a dead host's replicas do not fit until a host is added
 run_upgrade() { # 30: rolling upgrades from the released servers, under load
     built demo servers quorate_witness && check test/released/upgrade $demo || return
     local old=build/released/7400c5e0/bin seed # that script has built these programs
+    check $groups/threads.py $demo/{shard_server,quoratectl} \
+        --old build/released/d70280c1/bin/shard_server
     built clang stock2 upgrade_client || return
     for seed in 1 2 3; do
         check test/servers/upgrade/upgrade.py --seed $seed $old/stock $clang/stock2 \

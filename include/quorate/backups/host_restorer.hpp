@@ -153,18 +153,25 @@ private:
         for (auto const& each : plans_)
             if (auto f = trial_ ? load_on_trial(each.first) : failure{})
                 return of_group(each.first.group, f);
-        hosting::stopped_log<Policies> log{options_};
+        for (std::uint32_t i = 0; i < options_.thread.count; ++i)
+            if (auto f = write_log(hosting::options_of_thread(options_, i))) return f;
+        if (how_.hosts.empty()) return {};
+        return hosting::write_manifest(options_.store.files, options_.directory, manifest_);
+    }
+    failure write_log(host_options<Policies> o) {
+        hosting::stopped_log<Policies> log{o};
         if (auto f = log.open(open_mode::create_if_missing)) return f;
         for (auto const& [g, replica] : plans_) {
+            if (hosting::thread_of(g.group, o.thread.count) != o.thread.index) continue;
             auto store = log.create(g.group, replica.self.store);
-            if (auto f = copy_state(g, replica, store)) return of_group(g.group, f);
+            if (auto f = copy_state(g, replica, o.directory, store)) return of_group(g.group, f);
             stage_restored(replica, store);
         }
-        if (auto f = log.commit(); f || how_.hosts.empty()) return f;
-        return hosting::write_manifest(options_.store.files, options_.directory, manifest_);
+        return log.commit();
     }
     /// A small state goes to the log, because a replica with one snapshot file keeps using files.
     failure copy_state(listed_group const& g, restored_node const& replica,
+                       std::string const& directory,
                        typename hosting::stopped_log<Policies>::group_store& store) {
         file from;
         if (auto f = open_group(backup_, g, from)) return f;
@@ -173,7 +180,7 @@ private:
             if (auto f = write_state(replica, from, small_states, progress_)) return f;
             return small_states.pin(small_states.list().back(), store.state.emplace());
         }
-        hosting::replica_directories const directories{options_.store.files, options_.directory};
+        hosting::replica_directories const directories{options_.store.files, directory};
         snapshot_stores::files<files_type> snapshots{
             {directories.snapshots_of(store.image), options_.store.files}};
         return write_state(replica, from, snapshots, progress_);

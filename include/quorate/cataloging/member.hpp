@@ -26,22 +26,24 @@ inline constexpr char const* yielded_text =
     "and run 'quoratectl catalog rebuild' (see \"Two catalogs\" in doc/groups.md)";
 
 /// A host as the member of a catalog. It stores which catalog the host obeys, and answers polls
-/// (rule: hosts-obey-one-catalog). Used on the host's strand.
+/// (rule: hosts-obey-one-catalog). Used on the host's strand. The host's other threads call
+/// `has_catalog`, `on_replica` and `refuse`, so what these read changes only during a pause.
 template <class Policies>
 class member {
     using formats = configurations<quorum_of<Policies>, typename Policies::terms>;
 
 public:
     /// The first two arguments must outlive this object.
-    member(hosting::replica_set<Policies>& replicas, catalog_options const& o, intervals times,
+    member(host_replicas<Policies> const& replicas, catalog_options const& o, intervals times,
            std::uint64_t session)
         : replicas_{replicas},
-          host_{replicas.host()},
+          host_{replicas.first().host()},
           options_{o},
           times_{times},
           agent_{replicas, bound_.suspended, times, session} {}
 
     failure open() {
+        auto const paused = replicas_.pause();
         auto const& stored = host_.log->catalog();
         if (stored.group &&
             (!decode_value(stored.binding.view(), bound_) || bound_.catalog.group != stored.group))
@@ -78,7 +80,10 @@ public:
                 return h.address;
         return local;
     }
-    replica_report describe(group_id group) const { return agent_.describe(group); }
+    replica_report describe(group_id group) const {
+        auto const paused = replicas_.pause();
+        return agent_.describe(group);
+    }
     void on_replica(group_id group) { agent_.on_replica(group); }
     /// See `catalog_hooks::refuse`.
     failure refuse(group_id group) const {
@@ -99,6 +104,7 @@ public:
 
     /// Begins to obey another catalog. Without a term, this host creates it.
     void switch_to(binding next) {
+        auto const paused = replicas_.pause();
         next.is_joining = bound_.is_joining || (!bound_.catalog.uuid && is_empty());
         next.hosts.insert(bound_.hosts.begin(), bound_.hosts.end());
         // The marks end here. The new catalog resumes the replicas that it adopts.
@@ -116,11 +122,12 @@ public:
     /// (rule: second-catalogs-yield). Precondition: `may_yield()`.
     void yield_to_rival() {
         assert(may_yield());
+        auto const paused = replicas_.pause();
         bound_.suspended[binding::yielded_mark] = {};
         bound_.is_joining = true;
-        stopping_ = host_.log->groups();
+        stopping_ = replicas_.groups();
         for (auto const group : stopping_)
-            bound_.suspended[group] = host_.log->image_of(group)->store;
+            bound_.suspended[group] = replicas_.image_of(group)->store;
         leader_ = {};
         agent_.change_leader();
         save();
@@ -128,13 +135,16 @@ public:
     }
     /// Continues a switch, a yield, or the creation of the catalog.
     void advance() {
+        bool const ends_probation =
+            bound_.is_on_probation() && bound_at_ + probation * options_.stable_after <= now();
+        bool const has_work = !stopping_.empty() || ends_probation || next_;
+        hosting::paused_threads const paused{has_work ? replicas_.team() : nullptr};
         std::erase_if(stopping_, [this](group_id group) {
-            return !replicas_.view_of(group) || replicas_.interrupt(group, [] { return false; });
+            return !replicas_.view_of(group) ||
+                   replicas_.of(group).interrupt(group, [] { return false; });
         });
         if (is_returning_) advance_return();
-        if (bound_at_ + probation * options_.stable_after <= now() &&
-            bound_.suspended.erase(binding::probation_mark) != 0)
-            save();
+        if (ends_probation && bound_.suspended.erase(binding::probation_mark) != 0) save();
         if (next_ && is_free(bound_.catalog) && is_free(next_->catalog)) {
             bound_ = *std::exchange(next_, {});
             save();
@@ -145,6 +155,7 @@ public:
 
     /// Whether the poll is the newest one of this host's catalog. If so, it runs its orders.
     bool obey(node_id from, poll const& p) {
+        auto const paused = replicas_.pause();
         if (!next_ && must_switch_to(p)) switch_to({p.catalog, p.id.leader_term});
         if (next_ || bound_.has_yielded() || p.id.catalog != bound_.catalog.uuid ||
             std::pair{p.id.leader_term, p.id.number} <= std::pair{bound_.leader_term, last_poll_})
@@ -166,6 +177,7 @@ public:
     bool is_foreign(poll const& p) const { return !next_ && p.id.catalog != bound_.catalog.uuid; }
     /// Send it only when the log is durable.
     report answer(poll const& p) {
+        auto const paused = replicas_.pause();
         report r{p.id, facts()};
         if (p.id.catalog && is_foreign(p)) return r;
         agent_.fill(p.after, r);
@@ -173,11 +185,12 @@ public:
         if (!p.wants_peers) return r;
         r.peers = bound_.hosts;
         for (auto const& each : bound_.hosts) r.named.push_back(each.first);
-        for (auto const& [id, l] : host_.over->table().all()) {
-            if (l.is_up()) r.named.push_back(id);
-            auto const usable = std::ranges::find_if(l.addresses, is_usable_address);
-            if (usable != l.addresses.end()) r.peers.emplace(id, *usable);
-        }
+        for (auto const& set : replicas_.all())
+            for (auto const& [id, l] : set->host().over->table().all()) {
+                if (l.is_up()) r.named.push_back(id);
+                auto const usable = std::ranges::find_if(l.addresses, is_usable_address);
+                if (usable != l.addresses.end()) r.peers.emplace(id, *usable);
+            }
         return r;
     }
 
@@ -189,8 +202,8 @@ private:
     /// Suspends the restored replicas that have never run: such a replica is its group's only
     /// member, and has not voted for itself (rule: restored-copies-wait).
     void await_catalog() {
-        for (auto const group : host_.log->groups()) {
-            auto const image = host_.log->image_of(group);
+        for (auto const group : replicas_.groups()) {
+            auto const image = replicas_.image_of(group);
             auto const& stored = image->log.outline().configurations;
             if (stored.empty() || image->log.contents().ballot.voted_for.id ||
                 image->log.last() != image->log.base().index)
@@ -211,8 +224,8 @@ private:
     }
     /// A group's leader may have asked a wiped host for an empty replica before the first poll.
     bool is_empty() const {
-        return std::ranges::all_of(host_.log->groups(), [this](group_id group) {
-            return !host_.log->image_of(group)->log.last();
+        return std::ranges::all_of(replicas_.groups(), [this](group_id group) {
+            return !replicas_.image_of(group)->log.last();
         });
     }
     bool must_switch_to(poll const& p) const {
@@ -240,17 +253,18 @@ private:
     void show_binding() {
         host_.board.hide(bound_.catalog.group);
         host_.over->exempt(bound_.catalog.group);
-        host_.board.update([&](host_status& s) {
-            s.has_catalog = has_catalog();
-            s.is_joining = bound_.is_joining;
-        });
+        for (auto const& set : replicas_.all())
+            set->host().board.update([&](host_status& s) {
+                s.has_catalog = has_catalog();
+                s.is_joining = bound_.is_joining;
+            });
     }
     /// The catalog begins with this host as its only member. It adds others only after this host
     /// has stored a term, so this cannot happen twice.
     void create_catalog() {
         auto const& c = bound_.catalog;
         auto const self = host_.options.id;
-        replicas_.on_unknown_group(c.group, true);
+        replicas_.first().on_unknown_group(c.group, true);
         order first{order_kind::seed, c.group, c.uuid, agent_.describe(c.group).store};
         auto const known = bound_.hosts.find(self);
         auto const own =
@@ -267,7 +281,7 @@ private:
         auto const own = address();
         auto const& space = host_.log->space();
         auto const available = space.status().available_bytes;
-        auto const live_bytes = host_.log->figures().live_bytes;
+        auto const live_bytes = replicas_.first().usage().live_bytes;
         return {
             .store = host_.log->store(),
             .address = own,
@@ -278,7 +292,7 @@ private:
             .groups_max = o.groups_max,
             .is_low = space.status().level != disk_level::ample ||
                       o.live_bytes_max - o.live_bytes_max / 4 <= live_bytes,
-            .is_full = disk_level::full <= replicas_.limits().level(),
+            .is_full = disk_level::full <= replicas_.first().limits().level(),
             .catalog = (next_ ? *next_ : bound_).catalog,
             .has_leader = static_cast<bool>(leader()),
             .is_extended = true,
@@ -289,7 +303,7 @@ private:
             .lacks_memory = o.live_bytes_max - o.live_bytes_max / 8 <= live_bytes};
     }
 
-    hosting::replica_set<Policies>& replicas_;
+    host_replicas<Policies> const& replicas_;
     typename hosting::replica_set<Policies>::parts const& host_;
     catalog_options const& options_;
     intervals times_;

@@ -12,10 +12,12 @@
 #include <memory>
 #include <optional>
 #include <quorate/cataloging/configurations.hpp>
+#include <quorate/cataloging/host_replicas.hpp>
 #include <quorate/cataloging/messages.hpp>
 #include <quorate/cataloging/report_table.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/hosting/replica_set.hpp>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -25,6 +27,9 @@ namespace quorate::inline v1::cataloging {
 ///
 /// An order advances whenever a poll repeats it. Except for a membership change, its progress is
 /// read from the replica, so an order survives the restart of either host.
+///
+/// With several threads, it changes only while they are paused. A group's own thread may therefore
+/// call `on_replica`, `is_suspended` and `describe` at any time.
 template <class Policies>
 class replica_agent {
     using quorum = quorum_of<Policies>;
@@ -33,22 +38,23 @@ class replica_agent {
 
 public:
     /// The first two arguments must outlive this object, which updates `suspended`.
-    replica_agent(hosting::replica_set<Policies>& replicas,
+    replica_agent(host_replicas<Policies> const& replicas,
                   std::map<group_id, incarnation>& suspended, intervals times,
                   std::uint64_t session)
         : replicas_{replicas},
-          log_{*replicas.host().log},
+          changed_(replicas.all().size()),
           times_{times},
           table_{session},
           suspended_{suspended} {}
 
     void on_replica(group_id group) {
-        if (is_reporting_) table_.mark_stale(group);
-        if (!log_.has(group)) suspended_.erase(group);
+        if (!replicas_.team()) note_change(group);
+        else if (is_reporting_ || suspended_.contains(group))
+            changed_[replicas_.thread_of(group)].insert(group);
     }
     bool is_suspended(group_id group) const {
         auto const at = suspended_.find(group);
-        auto const image = at == suspended_.end() ? nullptr : log_.image_of(group);
+        auto const image = at == suspended_.end() ? nullptr : replicas_.image_of(group);
         return image && image->store == at->second;
     }
     /// Another leader gives the orders from now on. Those of the last one that are waiting for a
@@ -93,7 +99,7 @@ public:
     }
 
     replica_report describe(group_id group) const {
-        auto const image = log_.image_of(group);
+        auto const image = replicas_.image_of(group);
         auto const view = replicas_.view_of(group);
         if (!image || !view) return {group};
         replica_report r{group, replica_state::busy, image->store,
@@ -118,7 +124,7 @@ public:
     /// Begins to write the first entry, if the replica still lacks it.
     failure seed(order const& o) {
         auto const c = formats::decode(o.payload);
-        member_id const self{replicas_.host().options.id, o.store};
+        member_id const self{host().options.id, o.store};
         if (!c || !c->find(self) || !o.cluster || describe(o.group).store != o.store)
             return {errc::wrong_identity, "its empty replica is gone"};
         if (!lacks_first_entry(o)) return {};
@@ -139,18 +145,25 @@ private:
     };
     using progress_pointer = std::shared_ptr<progress>;
 
-    duration now() const { return replicas_.host().over->table().now(); }
+    auto const& host() const { return replicas_.first().host(); }
+    duration now() const { return host().over->table().now(); }
     static void forget_finished(std::vector<progress_pointer>& all) {
         std::erase_if(all, [](auto const& p) { return p->result.has_value(); });
     }
 
     // ---- reports
 
+    void note_change(group_id group) {
+        if (is_reporting_) table_.mark_stale(group);
+        if (!replicas_.image_of(group)) suspended_.erase(group);
+    }
     void find_stale() {
+        for (auto& of_thread : changed_)
+            for (auto const group : std::exchange(of_thread, {})) note_change(group);
         if (!std::exchange(is_reporting_, true))
-            for (auto const group : log_.groups()) table_.mark_stale(group);
-        if (auto const own = log_.catalog().group) table_.put(describe(own));
-        auto const take_active = [this] { return replicas_.host().over->take_active(); };
+            for (auto const group : replicas_.groups()) table_.mark_stale(group);
+        if (auto const own = host().log->catalog().group) table_.put(describe(own));
+        auto const take_active = [this] { return replicas_.take_active(); };
         if (round_at_ <= now() && table_.begin_round(take_active))
             round_at_ = now() + times_.election;
     }
@@ -190,7 +203,7 @@ private:
 
     template <class F>
     void interrupt(group_id group, F const& must_drop) {
-        replicas_.interrupt(group, [leader = std::weak_ptr{leader_}, must_drop] {
+        replicas_.of(group).interrupt(group, [leader = std::weak_ptr{leader_}, must_drop] {
             return !leader.expired() && must_drop();
         });
     }
@@ -222,8 +235,8 @@ private:
         if (view && view->running) return failure{};
         if (view ? view->has_stopped : has_begun)
             return failure{errc::wrong_group, "its program declines the group, or cannot start it"};
-        if (view || replicas_.on_unknown_group(group, true)) return std::nullopt;
-        auto const full = hosting::refuse_replica(replicas_.host().options.id, replicas_.limits());
+        if (view || replicas_.of(group).on_unknown_group(group, true)) return std::nullopt;
+        auto const full = hosting::refuse_replica(host().options.id, replicas_.of(group).limits());
         return full ? full : failure{errc::not_running, "it is stopping"};
     }
     outcome await_first_commit(order const& o) {
@@ -233,7 +246,7 @@ private:
                                                                    : std::nullopt;
     }
     bool lacks_first_entry(order const& o) const {
-        auto const image = log_.image_of(o.group);
+        auto const image = replicas_.image_of(o.group);
         if (!image || image->store != o.store || image->log.last()) return false;
         auto const found = image->log.contents();
         return found.joined != in_repair &&
@@ -241,14 +254,15 @@ private:
     }
     /// The replica may already have voted for a member that got the entry first.
     void write_first_entry(order const& o, ballot first) {
-        log_.edit(o.group, [&](hosting::journal& journal, hosting::group_image& image) {
-            bytes_view const payload{o.payload};
-            auto const found = image.log.contents();
-            if (!found.identity.cluster) journal.bind_cluster(image, o.cluster);
-            if (found.ballot.term < first.term) journal.save_ballot(image, first);
-            journal.append(image, driver::seal_run({first.term, {1}}, entry_kind::configuration,
-                                                   {&payload, 1}));
-        });
+        replicas_.of(o.group).host().log->edit(
+            o.group, [&](hosting::journal& journal, hosting::group_image& image) {
+                bytes_view const payload{o.payload};
+                auto const found = image.log.contents();
+                if (!found.identity.cluster) journal.bind_cluster(image, o.cluster);
+                if (found.ballot.term < first.term) journal.save_ballot(image, first);
+                journal.append(image, driver::seal_run({first.term, {1}}, entry_kind::configuration,
+                                                       {&payload, 1}));
+            });
     }
     outcome suspend(order const& o) {
         auto const r = describe(o.group);
@@ -269,7 +283,7 @@ private:
         if (!r.leads || r.cluster != o.cluster || r.configured != o.at || r.seats.empty())
             return failure{errc::membership_changed, "the group's leader or members have changed"};
         auto const c = formats::decode(
-            log_.image_of(o.group)->log.outline().configurations.back().payload.view());
+            replicas_.image_of(o.group)->log.outline().configurations.back().payload.view());
         auto wanted = formats::wanted_by(o, c->current.quorum);
         if (!wanted)
             return failure{
@@ -279,7 +293,7 @@ private:
         using engine = typename hosting::replica_node<Policies>::engine_type;
         driver::initiate_request<engine, driver::requests::change<quorum>>{
             {replicas_.view_of(o.group)->running->engine()}}(
-            boost::asio::bind_executor(replicas_.host().over->strand(),
+            boost::asio::bind_executor(host().over->strand(),
                                        [p](error_code ec, change_report const& report) {
                                            p->result = ec ? failure{static_cast<errc>(ec.value()),
                                                                     report.text}
@@ -289,8 +303,8 @@ private:
         return std::nullopt;
     }
 
-    hosting::replica_set<Policies>& replicas_;
-    hosting::shared_log<Policies>& log_;
+    host_replicas<Policies> const& replicas_;
+    std::vector<std::set<group_id>> changed_;  ///< by thread, until the next report
     intervals times_;
 
     report_table table_;

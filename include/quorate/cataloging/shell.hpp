@@ -4,6 +4,7 @@
 #define QUORATE_CATALOGING_SHELL_HPP
 
 #include <algorithm>
+#include <atomic>
 #include <boost/asio/bind_executor.hpp>
 #include <chrono>
 #include <cstdint>
@@ -61,13 +62,49 @@ public:
             [this] { return member_ && member_->has_catalog(); },
             [this](group_id g, std::vector<first_member> members, quorum const& q, std::uint64_t id,
                    auto op) { create(g, std::move(members), q, id, std::move(op)); },
-            [this](group_id g, std::uint64_t id, auto op) {
-                begin(id,
-                      {.what = verb::destroy, .groups = group_set::only(g).ranges(), .waits = true},
-                      {{}, std::move(op)});
-            },
+            [this](group_id g, std::uint64_t id, auto op) { destroy(g, id, std::move(op)); },
             [this](std::uint64_t id) { cancel(id); },
             own_replica::maker([](group_id) { return records{}; })};
+    }
+    /// For the engine of a further thread, which opens before the first one and may close after it.
+    /// Meanwhile it must start no replica, because that replica may be suspended.
+    hosting::catalog_hooks<Policies> hooks_of_thread(hosting::thread_share thread) {
+        auto const base = std::uint64_t{thread.index} << 48U;  // each engine numbers its calls
+        auto const forward = [this, thread](driver::plain_operation op, auto const& begin_call) {
+            auto const shared = std::make_shared<driver::plain_operation>(std::move(op));
+            thread.team->post(0, [this, shared, begin_call] {
+                if (member_) begin_call(std::move(*shared));
+                else hosting::end_call(*shared, closed_);
+            });
+        };
+        auto h = hooks();
+        h.open = [me = this->shared_from_this()](auto replicas) {
+            me->replicas_.add(std::move(replicas));
+            return failure{};
+        };
+        h.close = [this](std::optional<failure> const&) { has_closed_thread_ = true; };
+        h.on_tick = nullptr;
+        h.on_message = nullptr;
+        h.refuse = [this](group_id g) {
+            return member_ ? member_->refuse(g) : failure{errc::no_configuration, closed_.text};
+        };
+        h.may_lack_replicas = [] { return false; };
+        h.is_in_charge = [this] { return !member_ || member_->has_catalog(); };
+        h.create = [=, this](group_id g, std::vector<first_member> const& members, quorum const& q,
+                             std::uint64_t id, driver::plain_operation op) {
+            forward(std::move(op), [=, this](driver::plain_operation own) {
+                create(g, members, q, base + id, std::move(own));
+            });
+        };
+        h.destroy = [=, this](group_id g, std::uint64_t id, driver::plain_operation op) {
+            forward(std::move(op), [=, this](driver::plain_operation own) {
+                destroy(g, base + id, std::move(own));
+            });
+        };
+        h.cancel = [=, this](std::uint64_t id) {
+            thread.team->post(0, [=, this] { cancel(base + id); });
+        };
+        return h;
     }
     /// May be called from any thread.
     catalog_status status() const {
@@ -98,7 +135,7 @@ private:
         std::uint64_t groups = 0;
     };
 
-    auto const& host() const { return replicas_->host(); }
+    auto const& host() const { return replicas_.first().host(); }
     node_id self() const { return host().options.id; }
     duration now() const { return host().over->table().now(); }
     cluster_id name() const { return hosting::cluster_of_name(host().options.name); }
@@ -106,7 +143,7 @@ private:
 
     failure open(std::shared_ptr<hosting::replica_set<Policies>> replicas) {
         if (auto bad = validate(options_)) return bad;
-        replicas_ = std::move(replicas);
+        replicas_.add(std::move(replicas));
         auto& o = host().options;
         auto const bounded = [](duration d) {
             return std::min<duration>(d, std::chrono::hours{24});
@@ -116,8 +153,7 @@ private:
         times_.call = std::max(2 * bounded(o.node.forward_timeout), 10 * times_.election);
         first_id_ = extended_mark + o.entropy() / 4;
         calls_ = call_table{times_};
-        if (auto bad = member_.emplace(*replicas_, options_, times_, o.entropy()).open())
-            return bad;
+        if (auto bad = member_.emplace(replicas_, options_, times_, o.entropy()).open()) return bad;
         if (auto bad = member_->has_catalog() ? check_host() : failure{}) return bad;
         may_found_ = founder::first_of(options_.hosts) == o.id;
         if (member_->bound().has_yielded()) out_.lines.push_back({yielded_text, true});
@@ -139,6 +175,7 @@ private:
         return {};
     }
     void close(std::optional<failure> const& why) {
+        auto const paused = replicas_.pause();
         if (why) closed_ = *why;
         while (why && !callers_.empty())
             finish(callers_.begin()->first,
@@ -146,7 +183,7 @@ private:
         controller_.reset();
         founder_.reset();
         member_.reset();
-        replicas_.reset();
+        replicas_.clear();
         auto const dropped = std::exchange(callers_, {});
     }
 
@@ -161,7 +198,10 @@ private:
         if (founding_) await_survey();
         for (auto& [id, result] : calls_.advance(now(), member_->leader(), out_))
             finish(id, std::move(result));
-        for (auto const id : std::exchange(created_, {})) finish(id, {});
+        if (!created_.empty()) {
+            auto const paused = replicas_.pause();
+            for (auto const id : std::exchange(created_, {})) finish(id, {});
+        }
         keep_contact();
         send_claims();
         check_list();
@@ -205,6 +245,8 @@ private:
         std::visit([&](auto& what) { this->on(from, what); }, m);
     }
     void on(node_id from, poll& p) {
+        auto const paused = replicas_.pause();
+        if (has_closed_thread_) return;
         if (p.id.catalog) hear(from, {p.catalog, p.hosts, true});
         if (p.id.catalog && !member_->obey(from, p)) {
             if (!member_->is_foreign(p)) return;
@@ -217,7 +259,7 @@ private:
         r.status_version = received_.version_for(p.id);
         r.host.is_founding = founder_ && !founder_->is_automatic();
         if (!p.id.catalog) send_share(from, p.wants_peers || p.after != r.after);
-        host().log->when_durable(
+        replicas_.when_durable(
             [me = this->shared_from_this(), from, r = std::move(r)](failure const& bad) mutable {
                 if (bad || !me->member_) return;
                 me->out_.messages.emplace_back(from, std::move(r));
@@ -245,8 +287,8 @@ private:
             if (controller_) controller_->on_call(from, std::move(c), out_);
             return;
         }
-        auto const node =
-            c.what.groups.empty() ? nullptr : host().board.find({c.what.groups.front().first});
+        group_id const group{c.what.groups.empty() ? 0 : c.what.groups.front().first};
+        auto const node = replicas_.of(group).host().board.find(group);
         auto const s = node ? node->status() : node_status{};
         bool const is_wanted =
             c.what.bytes.empty() || (c.what.bytes == encode_value(s.cluster) && s.leader != from);
@@ -290,6 +332,8 @@ private:
         }
         if (!member_->may_yield() || !must_yield(own, member_->manifest().has_value(), from, c))
             return;
+        auto const paused = replicas_.pause();
+        if (has_closed_thread_) return;
         out_.lines.push_back({yielded_text, true});
         stop_leading();
         member_->yield_to_rival();
@@ -354,7 +398,24 @@ private:
         if (founder_) founder_->add_contacts(all);
         std::erase_if(
             all, [&](auto const& each) { return each.first == self() || each.second.empty(); });
+        if constexpr (hosting::allows_threads<Policies>) share_contacts(all, retired);
         host().over->keep(all, retired);
+    }
+    /// Gives the contacts to the other threads, and adds the hosts that only they know: the first
+    /// thread's links carry the catalog's messages, and explain a mismatch of threads. A host that
+    /// has answered and is down needs neither.
+    void share_contacts(address_map& all, std::set<node_id> const& retired) {
+        auto const& sets = replicas_.all();
+        for (std::uint32_t i = 1; i < sets.size(); ++i)
+            replicas_.team()->post(
+                i, [over = sets[i]->host().over, all, retired, foreign = foreign_.ids()] {
+                    over->keep(all, retired);
+                    over->set_foreign(foreign);
+                });
+        for (std::uint32_t i = 1; i < sets.size(); ++i)
+            for (auto const& l : sets[i]->host().board.summary().links)
+                if (!l.address.empty() && (l.is_up || l.program_version.empty()))
+                    all.emplace(l.id, l.address);
     }
     /// The listed hosts, if all of them are gone. They are still dialed, or they could return empty
     /// and create another catalog (rule: one-command-one-cluster).
@@ -401,7 +462,7 @@ private:
     // ---- leading
 
     auto own_node() const {
-        auto const view = replicas_->view_of(member_->bound().catalog.group);
+        auto const view = replicas_.first().view_of(member_->bound().catalog.group);
         return own_replica::node_in(view ? view->running : nullptr);
     }
     /// A handler that calls `step` on the strand, unless the present leadership has ended.
@@ -529,6 +590,10 @@ private:
         r.members = std::move(members);
         begin(id, std::move(r), {{}, std::move(op), group});
     }
+    void destroy(group_id group, std::uint64_t id, driver::plain_operation op) {
+        begin(id, {.what = verb::destroy, .groups = group_set::only(group).ranges(), .waits = true},
+              {{}, std::move(op)});
+    }
     void begin(std::uint64_t id, request r, caller c) {
         id += first_id_;
         bool const is_patient = static_cast<bool>(c.created);
@@ -572,7 +637,9 @@ private:
     }
     /// `host::async_create` also waits for this host's own replica, if it has one.
     bool awaits_replica(group_id group) const {
-        auto const view = replicas_->view_of(group);
+        if (!group) return false;
+        auto const paused = replicas_.pause();
+        auto const view = replicas_.view_of(group);
         return view && !view->has_stopped &&
                !(view->running && hosting::is_created.holds(view->running->status(), 0));
     }
@@ -595,9 +662,11 @@ private:
 
     catalog_options const options_;
     intervals times_{};
-    std::shared_ptr<hosting::replica_set<Policies>> replicas_;
+    host_replicas<Policies> replicas_;
     std::optional<member<Policies>> member_;  ///< while the host is open
     failure closed_{errc::not_running, "the host is not open yet; try again after it has started"};
+    /// The host stops, and the replicas of that thread would seem to be absent.
+    std::atomic<bool> has_closed_thread_{false};
     effects out_;
     duration tick_at_{};
     duration contact_at_{};
@@ -630,7 +699,17 @@ private:
 template <class Policies>
 [[gnu::abi_tag("if_undefined_link_quorate_catalog")]] catalog_handle attach(
     std::shared_ptr<hosting::host_engine<Policies>> const& host, catalog_options options) {
+    auto const thread = host->options().thread;
+    if constexpr (hosting::allows_threads<Policies>)
+        if (!thread.is_first()) {
+            auto const first =
+                std::static_pointer_cast<shell<Policies>>(thread.team->catalog.lock());
+            host->attach(
+                std::make_shared<hosting::catalog_hooks<Policies>>(first->hooks_of_thread(thread)));
+            return {};
+        }
     auto const made = std::make_shared<shell<Policies>>(std::move(options));
+    if (thread.team) thread.team->catalog = made;
     host->attach(std::make_shared<hosting::catalog_hooks<Policies>>(made->hooks()));
     auto submit = [host, made](request r, std::function<void(reply)> done) {
         auto const id = host->next_id();

@@ -4,6 +4,7 @@
 #define QUORATE_DRIVER_SPACE_MONITOR_HPP
 
 #include <algorithm>
+#include <atomic>
 #include <boost/core/no_exceptions_support.hpp>
 #include <chrono>
 #include <cstdint>
@@ -34,20 +35,27 @@ enum class copy_kind : std::uint8_t {
                             " MiB for a copy of the state; free space or enlarge the disk"})};
 }
 
+/// The sums of several monitors of one disk, which run on different threads.
+struct shared_reservations {
+    std::atomic<std::uint64_t> reserved{0};
+    std::atomic<std::uint64_t> copies{0};
+    std::atomic<std::uint64_t> released{0};
+};
+
 /// Decides when to measure the free space of a disk, what the result means
 /// (rule: limits-reject-before-the-append), and which copies of states fit
 /// (rule: copies-reserve-their-bytes). Only `measure` runs outside the owner's strand.
 class space_monitor {
 public:
-    /// See `node_options::disk_reserve_bytes`.
-    explicit space_monitor(std::uint64_t reserve_bytes)
-        : reserve_max_{reserve_bytes}, reserve_{reserve_bytes} {}
+    /// See `node_options::disk_reserve_bytes`. `shared` must outlive the monitor.
+    explicit space_monitor(std::uint64_t reserve_bytes, shared_reservations* shared = nullptr)
+        : reserve_max_{reserve_bytes}, reserve_{reserve_bytes}, shared_{shared} {}
 
     /// Whether to measure now. `written` counts all bytes that were given to the log.
     bool is_due(instant now, std::uint64_t written) const {
         if (reserve_max_ == 0 || is_measuring_) return false;
         return due_at_ <= now ||
-               std::max(reserve_ / 8, mebibyte) <= written - written_ + unmeasured_;
+               std::max(reserve_ / 8, mebibyte) <= written - written_ + unmeasured();
     }
     /// Returns what `measurements` will be once the disk was measured after this call.
     std::uint64_t measure_soon() {
@@ -68,8 +76,8 @@ public:
         due_at_ = now + std::chrono::seconds{1};
         written_ = written;
         snapshot_bytes_ = snapshot_bytes;
-        copies_before_ = copies_;
-        unmeasured_before_ = unmeasured_;
+        copies_before_ = copies();
+        released_before_ = released();
     }
     /// Call between `begin` and `end`. `free_space()` may block; if it throws, the space is
     /// unknown.
@@ -88,13 +96,13 @@ public:
         ++measurements_;
         auto const before = status_.level;
         status_ = {};
-        unmeasured_ -= unmeasured_before_;
+        measured_ = released_before_;
         capacity_ = found_ ? found_->capacity : 0;
         if (found_) {
             reserve_ = std::min(reserve_max_, found_->capacity / 4);
             snapshot_bytes_ = std::min(snapshot_bytes_, snapshot_bytes);
             // Temporary copies occupy the room that is kept for them.
-            auto const snapshots = excess(snapshot_bytes_, std::max(copies_before_, copies_));
+            auto const snapshots = excess(snapshot_bytes_, std::max(copies_before_, copies()));
             status_ = {level_of(found_->available, snapshots), found_->available,
                        reserve_ + snapshots};
         }
@@ -130,45 +138,53 @@ public:
     /// How much more space another copy of this size needs; 0 if it fits, or the space is unknown.
     std::uint64_t missing(std::uint64_t bytes, copy_kind kind) const {
         if (capacity_ == 0 || bytes == 0) return 0;
-        return excess(bytes + reserved_ + unmeasured_ + kept_free(bytes, kind),
+        return excess(bytes + reserved() + unmeasured() + kept_free(bytes, kind),
                       status_.available_bytes);
     }
     /// Whether the disk would be low if these bytes and all reserved ones were written.
     bool would_be_low(std::uint64_t bytes) const {
-        return headroom() < static_cast<std::int64_t>(bytes + reserved_ + unmeasured_);
+        return headroom() < static_cast<std::int64_t>(bytes + reserved() + unmeasured());
     }
     /// Whether the reserve covers many copies of this size.
     bool is_small(std::uint64_t bytes) const { return bytes < std::min(mebibyte, reserve_ / 16); }
     /// The most that another copy can write, whatever its estimate.
-    std::uint64_t usable() const { return excess(writable(), reserved_ + unmeasured_); }
+    std::uint64_t usable() const { return excess(writable(), reserved() + unmeasured()); }
     /// How many of these reserved bytes the log or other programs have taken since.
     std::uint64_t overrun(std::uint64_t bytes) const { return excess(bytes, writable()); }
     /// Changes the caller's `share` of the bytes that will still be written. What it gives up may
     /// have been written, and so counts as used until the next measurement.
     void set_reserved(std::uint64_t& share, std::uint64_t bytes) {
-        unmeasured_ += excess(share, bytes);
+        if (shared_ && share != bytes) {
+            shared_->released += excess(share, bytes);
+            shared_->reserved += bytes - share;
+        }
+        released_ += excess(share, bytes);
         reserved_ = reserved_ - share + bytes;
         share = bytes;
     }
     /// Changes the caller's `share` of the written bytes that will be deleted after use.
     void set_copies(std::uint64_t& share, std::uint64_t bytes) {
+        if (shared_ && share != bytes) shared_->copies += bytes - share;
         copies_ = copies_ - share + bytes;
         share = bytes;
     }
-    std::uint64_t reserved() const { return reserved_; }
-    std::uint64_t copies() const { return copies_; }
+    std::uint64_t reserved() const { return shared_ ? shared_->reserved.load() : reserved_; }
+    std::uint64_t copies() const { return shared_ ? shared_->copies.load() : copies_; }
 
 private:
     static constexpr std::uint64_t mebibyte = 1U << 20U;
 
     static std::uint64_t excess(std::uint64_t a, std::uint64_t b) { return a < b ? 0 : a - b; }
+    std::uint64_t released() const { return shared_ ? shared_->released.load() : released_; }
+    /// The bytes of copies that `status_` may not include.
+    std::uint64_t unmeasured() const { return released() - measured_; }
     /// Even an exhausted disk has some room, or it could never compact its log.
     std::uint64_t writable() const { return std::max(room(), status_.available_bytes / 8 * 7); }
     /// A few copies at a time may use the reserve, so that a full disk can be backed up and
     /// drained. Further ones must not make the disk low, nor a new replica make it full.
     std::uint64_t kept_free(std::uint64_t bytes, copy_kind kind) const {
         if (kind == copy_kind::added) return status_.needed_bytes;
-        auto const others = reserved_ + copies_;
+        auto const others = reserved() + copies();
         bool const is_among_few =
             others == 0 || others + bytes <= std::max(snapshot_bytes_, reserve_ / 8);
         return kind == copy_kind::shrinking || is_among_few ? reserve_ / 4 : 2 * reserve_;
@@ -193,13 +209,15 @@ private:
 
     std::uint64_t reserve_max_;
     std::uint64_t reserve_;  ///< less than `reserve_max_` on a small disk
+    shared_reservations* shared_;
     std::uint64_t measurements_ = 0;
     std::uint64_t reserved_ = 0;
     std::uint64_t copies_ = 0;
-    std::uint64_t unmeasured_ = 0;  ///< bytes of copies that `status_` may not include
+    std::uint64_t released_ = 0;  ///< all reserved bytes that were given up
+    std::uint64_t measured_ = 0;  ///< the part of `released()` that `status_` includes
     // As of the last `begin`.
     std::uint64_t copies_before_ = 0;
-    std::uint64_t unmeasured_before_ = 0;
+    std::uint64_t released_before_ = 0;
     std::uint64_t written_ = 0;
     std::uint64_t snapshot_bytes_ = 0;
     instant due_at_ = instant::min();

@@ -118,6 +118,13 @@ inline void count_replica(host_status& all, replica_status const& r) {
     diagnose(r, all.links,
              [&](trouble what, auto text) { count_trouble(all, r.group, what, text); });
 }
+/// Counts all replicas of a `host_board`.
+template <class Board>
+void count_replicas(host_status& all, Board const& board) {
+    for (auto some = board.replicas({}, 16); !some.empty();
+         some = board.replicas(some.back().group, 16))
+        for (auto const& r : some) count_replica(all, r);
+}
 
 }  // namespace quorate::inline v1::hosting
 

@@ -4,11 +4,10 @@
 #define QUORATE_HOSTING_HOST_DISK_HPP
 
 #include <algorithm>
-#include <array>
-#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <quorate/driver/space_monitor.hpp>
+#include <quorate/hosting/thread_team.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
@@ -21,16 +20,17 @@
 
 namespace quorate::inline v1::hosting {
 
-/// A host keeps room for the next snapshots of so many of its largest replicas.
-inline constexpr std::size_t snapshots_with_room = 4;
-
 /// Measures the free space of a host's disk, and knows how much of it the snapshots of the replicas
 /// need. `begin` and `end` are called on the strand, and `measure` between them; it may block.
 template <class Files>
 class host_disk {
 public:
-    host_disk(Files const& files, std::string directory, std::uint64_t reserve_bytes)
-        : files_{files}, directory_{std::move(directory)}, watch_{reserve_bytes} {}
+    host_disk(Files const& files, std::string directory, std::uint64_t reserve_bytes,
+              thread_share thread = {})
+        : files_{files},
+          directory_{std::move(directory)},
+          watch_{reserve_bytes, thread.team ? &thread.team->reservations : nullptr},
+          thread_{thread} {}
 
     driver::space_monitor const& watch() const { return watch_; }
     driver::space_monitor& watch() { return watch_; }
@@ -49,8 +49,9 @@ public:
 
     /// False if no measurement is due. `written` counts all bytes that were given to the log.
     bool begin(instant now, std::uint64_t written) {
+        written *= thread_.count;  // the other threads may write as much
         if (!log_stores::measuring_files<Files> || !watch_.is_due(now, written)) return false;
-        watch_.begin(now, written, largest_snapshots());
+        watch_.begin(now, written, snapshot_room());
         return true;
     }
     void measure() {
@@ -58,25 +59,24 @@ public:
             watch_.measure([this] { return files_.free_space(directory_); });
     }
     /// Returns a line for the operator if there is news.
-    std::string end() { return watch_.end(largest_snapshots()); }
+    std::string end() { return watch_.end(snapshot_room()); }
 
 private:
     /// Each new snapshot replaces an old one, so only those that are written at once need room.
-    std::uint64_t largest_snapshots() {
-        std::array<std::uint64_t, snapshots_with_room> largest{};
-        for (auto const& each : large_snapshots_) {
-            auto& least = *std::ranges::min_element(largest);
-            least = std::max(least, each.second);
-        }
-        covered_ = *std::ranges::min_element(largest);
+    std::uint64_t snapshot_room() {
+        largest_snapshots largest;
+        for (auto const& each : large_snapshots_) largest.add(each.second);
+        if (thread_.team) largest = thread_.team->combine(thread_.index, largest);
+        covered_ = *std::ranges::min_element(largest.sizes);
         std::uint64_t sum = 0;
-        for (auto const bytes : largest) sum += bytes;
+        for (auto const bytes : largest.sizes) sum += bytes;
         return sum;
     }
 
     Files files_;
     std::string directory_;
     driver::space_monitor watch_;
+    thread_share thread_;
     std::map<group_id, std::uint64_t> large_snapshots_;
     std::uint64_t covered_ = 0;
 };

@@ -116,7 +116,7 @@ public:
             {std::move(store), options_.disk, options_.clock, options_.observer,
              options_.log_slack_bytes, options_.group_log_bytes_max, options_.small_state_bytes_max,
              options_.snapshot_jobs_max, options_.node.core.election_timeout,
-             options_.disk_reserve_bytes});
+             options_.disk_reserve_bytes, options_.thread});
         {
             std::lock_guard const lock{log_guard_};
             log_ = std::move(log);
@@ -183,12 +183,14 @@ private:
                 options_.awake_groups_max,
                 options_.snapshot_transfers_max,
                 options_.pending_writes_max,
-                core.inflight_bytes_max};
+                core.inflight_bytes_max,
+                options_.thread};
     }
     local_identity identity() const {
         return {.self = {options_.id, log_->store()},
                 .start = log_->start(),
                 .cluster = this->cluster(),
+                .terms = handshake_text(options_.thread),
                 .announced = announced_};
     }
     /// As for a node, clients are sent to the admin address if there is no other.
@@ -218,18 +220,44 @@ private:
 
     void on_log_open(failure bad) {
         if (state_ != run_state::starting) return;
+        if (bad.code == errc::store_not_found && !options_.thread.is_first())
+            bad = missing_thread_log(options_.directory);
         if (!bad) bad = hosting::check_role(options_, log_->store());
         if (!bad && !options_.witness) bad = log_->check_types(*maker_.traits);
-        if (!bad) bad = links_->open(identity(), listener());
         if (bad) return fail(std::move(bad));
+        if constexpr (allows_threads<Policies>)
+            if (options_.thread.team) return await_other_threads();
+        if (open_links()) start_replicas();
+    }
+    /// The catalog needs the logs of all threads before any replica starts.
+    void await_other_threads() {
+        options_.thread.team->post(0, [this] {
+            options_.thread.team->on_log_open(
+                options_.thread.index,
+                {[this] { return state_ == run_state::starting && open_links(); },
+                 [this] { return start_replicas(); }, [this] { close(); }});
+        });
+    }
+    bool open_links() {
+        if (auto bad = links_->open(identity(), listener())) {
+            fail(std::move(bad));
+            return false;
+        }
         notice(log_->note());
         board_.update([&](host_status& s) { s.address = links_->local_address(); });
         replicas_ = std::make_shared<replicas_type>(
             typename replicas_type::parts{options_, home_.executor(), links_, log_, board_, maker_,
                                           [this] { on_progress(); }, catalog_.get()});
-        if (auto refused = open_catalog()) return fail(std::move(refused));
+        return true;
+    }
+    bool start_replicas() {
+        if (auto refused = open_catalog()) {
+            fail(std::move(refused));
+            return false;
+        }
         replicas_->open();
         on_progress();
+        return true;
     }
     /// (rule: hosts-obey-one-catalog)
     failure open_catalog() {
@@ -272,10 +300,13 @@ private:
     }
     disk_health check_disk() {
         log_->check_snapshot_jobs(options_.clock.now());
-        auto const health = log_->check_disk();
+        auto health = log_->check_disk();
+        auto const& thread = options_.thread;
+        if (thread.team) health = thread.team->combine(thread.index, health);
         bool const is_hung = health == disk_health::hung;
         if (std::exchange(is_disk_hung_, is_hung) == is_hung) return health;
         board_.update([&](host_status& s) { s.is_disk_hung = is_hung; });
+        if (!thread.is_first()) return health;
         notice(is_hung ? codecs::concat(
                              {"the log in ", options_.directory,
                               " cannot be synced, so this host stays disconnected from the other "
@@ -310,7 +341,11 @@ private:
     }
     bool may_lack_replicas() const { return catalog_ && catalog_->may_lack_replicas(); }
     void check_exposure(instant now) {
-        auto const news = exposure_.step(links_->exposed_groups(), now);
+        auto exposed = links_->exposed_groups();
+        auto const& thread = options_.thread;
+        if (thread.team) exposed = thread.team->combine_exposed(thread.index, exposed);
+        if (!thread.is_first()) return;
+        auto const news = exposure_.step(exposed, now);
         board_.update([&](host_status& s) { s.exposed_time = exposure_.total(); });
         if (!news) return;
         events::notify(options_.observer, events::exposure_changed{exposure_.is_reported()});
@@ -320,7 +355,7 @@ private:
     }
     void compact_early(instant now) {
         auto const& disk = log_->space();
-        auto const live = log_->figures().live_bytes;
+        auto const live = replicas_->usage().live_bytes;
         auto const need =
             std::max(disk.need(live), need_of_live_bytes({live, options_.live_bytes_max}));
         if (!planner_.is_due(need, now)) return;
@@ -502,9 +537,7 @@ QUORATE_OF_ENGINE boost::intrusive_ptr<links<Policies>> const& host_engine<Polic
 template <class Policies>
 QUORATE_OF_ENGINE host_status host_engine<Policies>::status() const {
     auto all = summary();
-    for (auto some = board().replicas({}, 16); !some.empty();
-         some = board().replicas(some.back().group, 16))
-        for (auto const& r : some) count_replica(all, r);
+    hosting::count_replicas(all, board());
     return all;
 }
 template <class Policies>

@@ -61,10 +61,10 @@ public:
     /// Blocks as the store does. After a failure the journal must not be used.
     template <class Store>
     failure open(Store& store, recovered_log const& log, node_id host, cluster_id name,
-                 work_progress& progress) {
-        if (auto f = check_owner(log, host, name)) return f;
+                 work_progress& progress, thread_share thread = {}) {
+        if (auto f = check_owner(log, host, name, thread)) return f;
         if (auto f = read_entries(store, log, progress)) return f;
-        label_ = records::encode_label(host, is_witness(log.identity.store));
+        label_ = records::encode_label(host, is_witness(log.identity.store), thread);
         if (!log.last) add_entry(entry_kind::configuration, label_.view());
         if (!log.identity.cluster) unbound_name_ = name;
         write({}, records::start{});
@@ -211,19 +211,21 @@ private:
     /// In bytes: the header of an entry, and about that of its batch in the store.
     static constexpr std::uint64_t entry_overhead = entry_header_size + 64;
 
-    static failure check_owner(recovered_log const& log, node_id host, cluster_id name) {
+    static failure check_owner(recovered_log const& log, node_id host, cluster_id name,
+                               thread_share thread) {
         if (!log.last) return {};
         auto const& found = log.configurations;
         if (found.size() != 1 || found.front().at != log_id{only_term, {1}})
             return {errc::store_corrupt, "the log's first record is missing"};
-        auto [owner, bad] = records::decode_label(found.front().payload.view());
+        thread_share stored;
+        auto [owner, bad] = records::decode_label(found.front().payload.view(), &stored);
         if (bad) return std::move(bad);
         if (owner != host)
             return {errc::store_foreign, codecs::concat({"this is the log of host ", owner.value,
                                                          ", not of host ", host.value})};
         if (log.identity.cluster && log.identity.cluster != name)
             return {errc::store_foreign, "this is the log of a host with a different name option"};
-        return {};
+        return check_thread(stored, thread);
     }
     template <class Store>
     failure read_entries(Store& store, recovered_log const& log, work_progress& progress) {

@@ -25,6 +25,7 @@
 #include <quorate/hosting/link_budget.hpp>
 #include <quorate/hosting/link_distances.hpp>
 #include <quorate/hosting/link_table.hpp>
+#include <quorate/hosting/link_transport.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/snapshot_turns.hpp>
 #include <quorate/hosting/sweep_queue.hpp>
@@ -102,6 +103,7 @@ public:
         std::uint32_t snapshot_transfers_max = 8;
         std::uint32_t pending_writes_max = 0;
         std::uint64_t inflight_bytes_max = group_options::inflight_bytes_automatic;
+        thread_share thread{};
     };
 
     /// The place of one group's node.
@@ -139,7 +141,8 @@ public:
         if constexpr (requires { o.group; }) o.group = transports::any_group;
         if constexpr (requires { o.queue_parcels_max; })
             o.queue_parcels_max = std::max<std::size_t>(o.queue_parcels_max, 1U << 20U);
-        if (auto bad = endpoint_.emplace(strand(), o, inbox_).listen(self)) {
+        endpoint_.emplace(strand(), link_transport<Policies>::options(o, settings_.thread), inbox_);
+        if (auto bad = endpoint_->listen(self)) {
             endpoint_.reset();
             return bad;
         }
@@ -882,7 +885,8 @@ private:
     settings settings_;
     driver::context_link<executor_type> home_;
     inbox inbox_{*this};
-    std::optional<typename Policies::transport::template endpoint<strand_type, inbox>> endpoint_;
+    std::optional<typename link_transport<Policies>::type::template endpoint<strand_type, inbox>>
+        endpoint_;
     driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     decltype(alarm_) group_alarm_;  ///< for `timers_`
     link_listener listener_;

@@ -8,6 +8,7 @@
 #include <map>
 #include <optional>
 #include <quorate/failure.hpp>
+#include <quorate/hosting/thread_share.hpp>
 #include <quorate/node/check_policies.hpp>
 #include <quorate/node/policies.hpp>
 #include <quorate/options.hpp>
@@ -130,6 +131,7 @@ struct host_options {
     bool witness = false;
     /// As in `node_options`, but for all replicas together. Each gets an equal share.
     std::uint64_t check_bytes_per_second = 1U << 20U;
+    hosting::thread_share thread{};  ///< internal: only `serve_groups` sets it
 };
 
 }  // namespace quorate::inline v1

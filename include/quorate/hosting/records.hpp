@@ -13,6 +13,7 @@
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/pending_change.hpp>
+#include <quorate/hosting/thread_share.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/small_states.hpp>
@@ -33,6 +34,8 @@ inline constexpr std::uint32_t version = 1;
 /// The same records in the log of a witness. A program that knows no witnesses refuses this
 /// version, and so cannot take blanks for commands (rule: role-is-for-life).
 inline constexpr std::uint32_t witness_version = 2;
+/// The label also names the thread. Release d70280c1 refuses it (rule: threads-agree).
+inline constexpr std::uint32_t threads_version = 3;
 
 /// The largest command, in bytes, for which an entry of the shared log has room.
 inline constexpr std::size_t command_bytes_max = entry_payload_max - (1U << 20U);
@@ -296,26 +299,39 @@ inline failure decode(reader& in, record& out) {
 inline constexpr std::string_view label_magic = "\xFFquorate host";
 
 /// The *label* of a host's log: the payload of its only configuration, which no node can decode.
-inline shared_bytes encode_label(node_id host, bool is_witness = false) {
+inline shared_bytes encode_label(node_id host, bool is_witness = false, thread_share thread = {}) {
     writer out;
     out.bytes(std::as_bytes(std::span{label_magic}));
-    out.u32(is_witness ? witness_version : version);
+    if (thread.count == 1) out.u32(is_witness ? witness_version : version);
+    else out.u32(threads_version);
     out.number(host);
+    if (thread.count != 1) {
+        out.u32(thread.count);
+        out.u32(thread.index);
+    }
     return shared_bytes::copy_of(out.view());
 }
 /// Gives the id of the host, or store_corrupt or store_version. Total.
-inline std::pair<node_id, failure> decode_label(bytes_view payload) {
+inline std::pair<node_id, failure> decode_label(bytes_view payload,
+                                                thread_share* thread = nullptr) {
     reader in{payload};
     for (char const c : label_magic)
         if (in.u8() != static_cast<std::uint8_t>(c)) in.fail();
     auto const found = in.u32();
-    if (in.ok() && found != version && found != witness_version)
+    if (in.ok() && (found < version || threads_version < found))
         return {{},
                 {errc::store_version, codecs::concat({"the records have version ", found,
                                                       ", but this program reads versions ", version,
-                                                      " and ", witness_version})}};
+                                                      " to ", threads_version})}};
     auto const host = in.number<node_id>();
-    if (!in.done()) return {{}, {errc::store_corrupt, "the log's first record is malformed"}};
+    thread_share stored;
+    if (found == threads_version) {
+        stored.count = in.u32();
+        stored.index = in.u32();
+    }
+    if (thread) *thread = stored;
+    if (!in.done() || stored.count <= stored.index)
+        return {{}, {errc::store_corrupt, "the log's first record is malformed"}};
     return {host, {}};
 }
 

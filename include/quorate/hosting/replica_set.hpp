@@ -72,11 +72,18 @@ public:
     /// Leaders that `hand_over` has not stopped yet.
     std::size_t handing_over() const { return handing_over_; }
 
+    /// Of all threads. The others learn this thread's part from each call.
+    host_usage usage() const {
+        host_usage const own{replicas_.size() - replicas_.count(host_.log->catalog().group),
+                             host_.log->figures().live_bytes};
+        auto const& thread = host_.options.thread;
+        return thread.team ? thread.team->combine(thread.index, own) : own;
+    }
     reached_limits limits() const {
         auto const disk = host_.log->space().status().level;
-        auto const groups = replicas_.size() - replicas_.count(host_.log->catalog().group);
-        return {host_.options.live_bytes_max <= host_.log->figures().live_bytes,
-                host_.options.groups_max <= groups, disk_level::full <= disk,
+        auto const used = usage();
+        return {host_.options.live_bytes_max <= used.live_bytes,
+                host_.options.groups_max <= used.groups, disk_level::full <= disk,
                 disk == disk_level::exhausted};
     }
 
@@ -272,6 +279,7 @@ private:
         return is_catalog(group) ? host_.catalog->maker : host_.maker;
     }
     void tell_catalog(group_id group) {
+        if (host_.options.thread.team) usage();  // the number of groups may have changed
         if (host_.catalog) host_.catalog->on_replica(group);
     }
     static failure missing() {

@@ -101,6 +101,7 @@ public:
         std::uint32_t snapshot_jobs_max = 1;               ///< likewise
         duration election_timeout = std::chrono::seconds{1};
         std::uint64_t disk_reserve_bytes = 256U << 20U;  ///< as in host_options
+        thread_share thread{};  ///< the log of any but the first thread must exist
     };
 
     /// May be called from any thread.
@@ -124,7 +125,9 @@ public:
         name_ = name;
         on_open_ = std::move(done);
         on_failure_ = std::move(on_failure);
-        disk_.want_open({open_mode::create_if_missing, log_stores::owner_host, fresh, &progress_});
+        auto const mode =
+            settings_.thread.is_first() ? open_mode::create_if_missing : open_mode::must_exist;
+        disk_.want_open({mode, log_stores::owner_host, fresh, &progress_});
         schedule();
     }
 
@@ -328,7 +331,8 @@ private:
           disk_{settings_.store},
           journal_{{.slack_bytes = settings_.slack_bytes}},
           directories_{settings_.store.files, settings_.store.directory},
-          space_{settings_.store.files, settings_.store.directory, settings_.disk_reserve_bytes} {}
+          space_{settings_.store.files, settings_.store.directory, settings_.disk_reserve_bytes,
+                 settings_.thread} {}
 
     image_pointer find(group_id group) const {
         return is_open_ ? journal_.images().find(group) : nullptr;
@@ -485,7 +489,7 @@ private:
     }
     /// Blocks. Until `is_open_`, the strand touches neither the journal nor the directories.
     failure read_log(recovered_log const& log) {
-        auto f = journal_.open(disk_.store(), log, id_, name_, progress_);
+        auto f = journal_.open(disk_.store(), log, id_, name_, progress_, settings_.thread);
         if (!f && directories_.drop_leftovers(journal_.images()) && !log.last)
             f = {errc::store_corrupt, "there are snapshots of groups, but their log is missing"};
         return with_advice(std::move(f), settings_.store.directory);

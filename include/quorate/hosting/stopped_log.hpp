@@ -57,14 +57,16 @@ public:
         if (auto f = check_options(options_)) return f;
         auto const fresh = hosting::draw_store(options_);
         auto const [log, bad] = store_.open({mode, log_stores::owner_host, fresh});
+        if (bad.code == errc::store_not_found && !options_.thread.is_first())
+            return missing_thread_log(options_.directory);
         if (bad) return bad;
         is_open_ = true;
         store_id_ = log.identity.store;
         if (auto f = hosting::check_role(options_, store_id_)) return f;
         work_progress unseen;
-        return with_advice(
-            journal_.open(store_, log, options_.id, cluster_of_name(options_.name), unseen),
-            options_.directory);
+        return with_advice(journal_.open(store_, log, options_.id, cluster_of_name(options_.name),
+                                         unseen, options_.thread),
+                           options_.directory);
     }
 
     incarnation store() const { return store_id_; }

@@ -15,6 +15,17 @@
 
 namespace quorate::inline v1::log_stores {
 
+/// Whether the files are those of a host's backup, complete or not (doc/formats/host.md).
+inline bool is_host_backup(std::vector<std::string> const& names) {
+    bool has_list = false;
+    bool has_group = false;
+    for (auto const& name : names) {
+        has_list = has_list || name == "groups" || name == "unfinished";
+        has_group = has_group || (name.starts_with("group-") && name.ends_with(".backup"));
+    }
+    return has_list && has_group;
+}
+
 /// The directory of a store: which process may use it, and which segments are in it. A segment gets
 /// its name when its content is durable. So a file with the name of a segment has a whole header,
 /// or is damaged; a file with an unfinished name says nothing and is removed. Hence a crash while a
@@ -39,7 +50,7 @@ public:
         if (auto f = files_.lock(path_ + "/lock", lock_)) return f;
         if (auto f = list(found)) return f;
         if (found.empty() && mode == open_mode::must_exist) return missing();
-        return found.empty() && holds_host_backup() ? refuse_backup() : remove_unfinished();
+        return found.empty() && is_host_backup(names_) ? refuse_backup() : remove_unfinished();
     }
     /// Was there a spare when the directory was entered?
     bool has_spare() const { return std::ranges::find(names_, spare_name) != names_.end(); }
@@ -94,16 +105,6 @@ public:
 
 private:
     failure missing() const { return {errc::store_not_found, path_ + ": no log was found here"}; }
-    /// Whether the files are those of a host's backup, complete or not (doc/formats/host.md).
-    bool holds_host_backup() const {
-        bool has_list = false;
-        bool has_group = false;
-        for (auto const& name : names_) {
-            has_list = has_list || name == "groups" || name == "unfinished";
-            has_group = has_group || (name.starts_with("group-") && name.ends_with(".backup"));
-        }
-        return has_list && has_group;
-    }
     /// A new store there would be empty, and look like a restore that has lost everything.
     failure refuse_backup() {
         leave();

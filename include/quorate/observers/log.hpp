@@ -20,6 +20,9 @@
 
 namespace quorate::inline v1::observers {
 
+/// A call of the log store that takes this long is logged.
+inline constexpr std::chrono::milliseconds slow_disk_call{500};
+
 /// Writes a line for what an operator wants to know of a node: who leads, whom it waits for, who is
 /// refused, what becomes of snapshots, and when the disk is slow.
 ///
@@ -85,7 +88,7 @@ public:
                               " with a snapshot of node ", e.from.value}));
     }
     void on(events::disk_used const& e) {
-        if (e.took >= std::chrono::milliseconds{500})
+        if (e.took >= slow_disk_call)
             write_counted("disk", codecs::concat({"the disk took ", ms(e.took), " ms for one ",
                                                   e.call, "; if this recurs, check the disk"}));
     }

@@ -20,6 +20,9 @@
 #include <string_view>
 #include <utility>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// The first messages on a connection. The dialler says which node it is and which node it expects.
 /// The other side says which node *it* is, or why it refuses. Both sides judge by the same pure
 /// function. The bytes are in handshake_format.hpp.
@@ -147,6 +150,19 @@ inline failure check_types(local_identity const& self, local_identity const& oth
     return {};
 }
 
+/// A host's hello has its threads in place of a term policy (rule: threads-agree).
+[[gnu::cold]] inline failure threads_differ(local_identity const& self,
+                                            local_identity const& other) {
+    auto const with_threads = [](local_identity const& host) {
+        return name_of(host) + " has " +
+               (host.terms.empty() ? "--threads 1" : printable(host.terms));
+    };
+    return {
+        errc::wrong_policies,
+        codecs::concat({with_threads(other), ", but ", with_threads(self),
+                        "; start the new host with the others' number and an empty directory"})};
+}
+
 /// May these two nodes work together? The node that was dialled asks this about the dialler, and
 /// the dialler asks it about the answer. A node is its store, so another incarnation of the same id
 /// is another node (rule: node-is-its-store). The failure's text names both nodes.
@@ -194,6 +210,8 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
                                 "; check the addresses, and whether one of them was bootstrapped "
                                 "again or restored"})};
     if (auto bad = check_types(self, other.sender)) return bad;
+    if (group == any_group && other.sender.terms != self.terms)
+        return threads_differ(self, other.sender);
     if (other.sender.terms != self.terms)
         return {errc::wrong_policies,
                 codecs::concat({both, ": built with different term policies, \"",
@@ -220,5 +238,7 @@ inline failure judge_reply(local_identity const& self, std::uint64_t group, node
 }
 
 }  // namespace quorate::inline v1::transports
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -92,7 +92,21 @@ private:
         }
     }
 
+    /// On a `hosting::shared_port`, the connection may be for another endpoint.
     void greet() {
+        if constexpr (requires { stream_.socket().pass_on(*owner_->options().port); }) {
+            auto const on_peeked = [](auto& self, socket_error const& ec, std::size_t) {
+                if (!self.owner_) return;
+                if (ec || self.stream_.socket().pass_on(*self.owner_->options().port))
+                    return self.obey(self.state_.fail({}));
+                self.read_hello();
+            };
+            if (owner_->options().port && owner_->options().thread == 0)
+                return stream_.socket().async_peek(on_bytes{share(), on_peeked});
+        }
+        read_hello();
+    }
+    void read_hello() {
         async_read_handshake(stream_, in_, on_handshake{share(), [](tcp_incoming& self, errc code) {
                                                             self.on_hello(code);
                                                         }});

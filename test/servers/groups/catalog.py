@@ -376,12 +376,13 @@ def damaged(f: Fleet, _: argparse.Namespace) -> None:
 
     def has_compacted_logs() -> bool:
         in_parallel([host], [(group, "x" * 5000) for group in (1, 2, 3, 4)], put)
-        snapshots.update(path.with_suffix("") for path in host.dir.glob("snapshots/*/*"))
+        snapshots.update(path.with_suffix("") for path in host.glob("snapshots/*/*"))
         counts = collections.Counter(path.parent for path in snapshots)
         return len(counts) >= 4 and counts.most_common(4)[-1][1] >= 5
     until("five snapshots of each group", has_compacted_logs, pause=0.01)
     f.kill(3)
-    shutil.rmtree(host.dir / "snapshots")
+    for folder in list(host.glob("snapshots")):
+        shutil.rmtree(folder)
     f.start(3, more=flags)
     until("the replicas to stop", lambda: host.status()["stopped"] == 4)
     until("the request of a released tool",

@@ -57,7 +57,7 @@ def power_cuts(trial: Trial, disks: list[LoopDisk], client: str, rounds: int) ->
                 print("cut_power", *sorted(server.id for server in victims), flush=True)
                 cut_power(victims, disks)
                 time.sleep(random.uniform(0, 3))
-            with_snapshots += any(any(s.dir.glob("snapshots/*/*")) for s in victims)
+            with_snapshots += any(any(s.glob("snapshots/*/*")) for s in victims)
             for server in victims:
                 server.start().await_open()
             for server in trial.running:
@@ -73,7 +73,7 @@ def power_cuts(trial: Trial, disks: list[LoopDisk], client: str, rounds: int) ->
 def lost_database(trial: Trial) -> None:
     host = trial.servers[1]
     host.kill()
-    shutil.rmtree(next(host.dir.glob("machines/*")))
+    shutil.rmtree(next(host.glob("machines/*")))
     host.start().await_open()
     expect(host.status()["stopped"] == 1, "a replica runs without its database")
     until("the replacement of that replica", lambda: host.status()["stopped"] == 0, PATIENCE)
@@ -82,9 +82,9 @@ def lost_database(trial: Trial) -> None:
 
 def recovery(trial: Trial) -> None:
     host = trial.servers[1]
-    until("the snapshots' deletion", lambda: not any(host.dir.glob("snapshots/*/*")),
+    until("the snapshots' deletion", lambda: not any(host.glob("snapshots/*/*")),
           PATIENCE)
-    own = {int(path.name.split("-")[0]) for path in host.dir.glob("machines/*")}
+    own = {int(path.name.split("-")[0]) for path in host.glob("machines/*")}
     for server in trial.running:
         server.kill()
     exits(host, "--lost 2 --lost 3 --lost 4 --recover", 0, f"{len(own)} groups recovered")

@@ -69,8 +69,8 @@ class Run:
         expect(self.trial.servers[4].status()["groups"] >= 43, "host 4 lacks its share")
 
         def is_tidy(server: Server) -> bool:
-            return (len(list(server.dir.glob("machines/*"))) == server.status()["groups"] and
-                    not list(server.dir.glob("snapshots/*/*")))
+            return (len(list(server.glob("machines/*"))) == server.status()["groups"] and
+                    not list(server.glob("snapshots/*/*")))
         until("old files to be deleted", lambda: all(map(is_tidy, self.trial.running)), PATIENCE)
         self.report()
 
@@ -87,7 +87,7 @@ class Run:
     def restore(self) -> None:
         """Host 1 is down, and the backup comes from the others."""
         first, root = self.trial.servers[1], self.trial.root
-        group = next(first.dir.glob("machines/*")).name.split("-")[0]
+        group = next(first.glob("machines/*")).name.split("-")[0]
         exits(first, f"--salvage {root}/salvaged --groups {group}", 0, "next: ")
         exits(first, "--rehearse", 1, "sync_commits")
         with timed("backup"):

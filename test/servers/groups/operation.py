@@ -399,10 +399,12 @@ class Trial:
 
 @contextlib.contextmanager
 def new_trial(server: str, tool: str, hosts: int, groups: int) -> Iterator[Trial]:
-    """No host is started yet."""
+    """No host is started yet. They take --threads from the variable QUORATE_SERVER_THREADS."""
     with Cluster(server, ids=range(1, hosts + 1), program=SHARD_SERVER, quoratectl=tool,
                  patience=PATIENCE) as cluster:
         yield Trial(cluster, groups)
+        if last := int(os.environ.get("QUORATE_SERVER_THREADS", "1")) - 1:
+            expect(any((s.dir / f"thread-{last}").exists() for s in cluster), "it had one thread")
 
 
 def follow_the_manual(server: str, tool: str, page: str) -> None:

@@ -1,8 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 //
-// A program that uses every option of serve_groups, for served.py.
+// A program that uses every option of serve_groups, for served.py and threads.py.
 #include <cstdint>
+#include <cstdlib>
 #include <iostream>
 #include <optional>
 #include <quorate/serve_groups_tls.hpp>
@@ -26,16 +27,15 @@ int main(int argc, char** argv) {
         if (replica.group.value == 13) return std::nullopt;
         return tally{step * replica.group.value};
     };
-    return quorate::serve_groups<tally, quorate::with_tls>(
-        argc, argv,
-        {.name = "tally",
-         .summary = "counts",
-         .flags = {{"--step", "N", "what a command adds", quorate::service::number_into(step)}},
-         .defaults = {"--step=5"},
-         .configure = [](auto&, quorate::catalog_options& catalog,
-                         auto&) { catalog.zone = "here"; },
-         .use_host = [](auto& host,
-                        auto&) { std::cout << "got host " << host.status().id.value << std::endl; },
-         .version = "1.4.2"},
-        make);
+    quorate::serve_groups_options<tally, quorate::with_tls> options{
+        .name = "tally",
+        .summary = "counts",
+        .flags = {{"--step", "N", "what a command adds", quorate::service::number_into(step)}},
+        .defaults = {"--step=5"},
+        .configure = [](auto&, quorate::catalog_options& catalog, auto&) { catalog.zone = "here"; },
+        .use_host = [](auto& host,
+                       auto&) { std::cout << "got host " << host.status().id.value << std::endl; },
+        .version = "1.4.2"};
+    if (std::getenv("WITHOUT_USE_HOST")) options.use_host = nullptr;
+    return quorate::serve_groups<tally, quorate::with_tls>(argc, argv, options, make);
 }

@@ -96,6 +96,7 @@ class Stream:
     def __init__(self, at: str, host: str = "127.0.0.1") -> None:
         with socket.create_connection(endpoint(at), PATIENCE) as connection:
             self.file = connection.makefile("rwb")
+            self.descriptor = connection.fileno()  # stays open with `file`
         self.file.write(f"GET /v1/stream HTTP/1.1\r\nHost: {host}\r\nConnection: Upgrade\r\n"
                         "Upgrade: quorate/1\r\n\r\n".encode())
         self.file.flush()

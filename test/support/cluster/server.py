@@ -7,6 +7,7 @@ import pathlib
 import shutil
 import ssl
 import subprocess
+from collections.abc import Iterator
 from typing import Self
 
 from .checks import until
@@ -95,6 +96,11 @@ class Server(Process):
 
     def files(self) -> dict[pathlib.Path, bytes]:
         return {file: file.read_bytes() for file in self.dir.rglob("*") if file.is_file()}
+
+    def glob(self, pattern: str) -> Iterator[pathlib.Path]:
+        """Searches its directory, and those of a host's further threads."""
+        yield from self.dir.glob(pattern)
+        yield from self.dir.glob(f"thread-*/{pattern}")
 
     def disk_mib(self) -> int:
         blocks = 0

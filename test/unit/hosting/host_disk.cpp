@@ -31,4 +31,37 @@ BOOST_AUTO_TEST_CASE(the_four_largest_snapshots_need_room) {
     BOOST_TEST(disk.watch().status().needed_bytes == 16U << 20U);
 }
 
+BOOST_AUTO_TEST_CASE(threads_count_their_disk_once) {
+    constexpr std::uint64_t mib = 1U << 20U;
+    struct files {
+        static std::optional<disk_space> free_space(std::string const&) {
+            return disk_space{50 * mib, 100 * mib};
+        }
+    };
+    hosting::thread_team team{2};
+    hosting::host_disk<files> first{{}, "d", 4 * mib, {0, 2, &team}};
+    hosting::host_disk<files> second{{}, "d", 4 * mib, {1, 2, &team}};
+    auto const measure = [&](instant now) {
+        for (auto* const disk : {&first, &second}) {
+            BOOST_REQUIRE(disk->begin(now, 0));
+            disk->measure();
+            disk->end();
+        }
+    };
+    for (std::uint64_t g = 1; g <= 6; ++g)
+        (g % 2 == 0 ? first : second).expect_snapshot({g}, g * mib);
+    measure({});
+    BOOST_TEST(second.watch().status().needed_bytes == (4 + 3 + 4 + 5 + 6) * mib);
+
+    auto const missing = [&] { return second.watch().missing(20 * mib, driver::copy_kind::added); };
+    BOOST_TEST(missing() == 0U);
+    std::uint64_t share = 0;
+    first.watch().set_reserved(share, 20 * mib);
+    BOOST_TEST(missing() == 12 * mib);
+    first.watch().set_reserved(share, 0);  // these bytes may have been written
+    BOOST_TEST(missing() == 12 * mib);
+    measure(instant{1s});
+    BOOST_TEST(missing() == 0U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -131,12 +131,22 @@ BOOST_AUTO_TEST_CASE(the_label_names_version_and_host) {
     BOOST_TEST(records::decode_label(of_witness.view()).first.value == 3U);
     auto const changed_at = [&](std::size_t at) {
         std::vector<std::byte> bytes(label.view().begin(), label.view().end());
-        bytes[at] = std::byte{3};
+        bytes[at] = std::byte{4};
         return records::decode_label(bytes).second.code;
     };
     BOOST_TEST((changed_at(0) == errc::store_corrupt));
     BOOST_TEST((changed_at(13) == errc::store_version));
     BOOST_TEST((records::decode_label(label.view().first(20)).second.code == errc::store_corrupt));
+}
+
+BOOST_AUTO_TEST_CASE(the_label_of_a_thread_has_a_newer_version) {
+    auto const label = records::encode_label({5}, false, {.index = 1, .count = 2});
+    BOOST_TEST(hex(label.view().subspan(13)) == "0300000005000000000000000200000001000000");
+    hosting::thread_share found;
+    BOOST_TEST(records::decode_label(label.view(), &found).first.value == 5U);
+    BOOST_TEST((found.index == 1 && found.count == 2));
+    auto const beyond = records::encode_label({5}, false, {.index = 2, .count = 2});
+    BOOST_TEST((records::decode_label(beyond.view()).second.code == errc::store_corrupt));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

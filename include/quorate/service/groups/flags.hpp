@@ -31,6 +31,7 @@ struct host_flags {
     std::vector<group_id> except;
     bool recovers = false;
     std::uint32_t machine_threads = 0;
+    std::uint32_t threads = 1;
 };
 
 /// Reads a list such as "7,41-45", and appends its groups.
@@ -131,8 +132,12 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
                      "default: 5s, or twice --election-timeout if that is longer");
     add_offline_host_flags(t, f);
     t.group(flag_headings::groups);
+    add_count_flag(t, "--threads",
+                   "threads that share the groups, to use that many cores. It must be the same on "
+                   "all hosts, and --dir keeps it for life (doc/groups_sizing.md)",
+                   f.threads, 1, hosting::threads_max);
     add_count_flag(t, "--machine-threads",
-                   "threads that run the state machines. With 0 they run on the host's only "
+                   "threads that run the state machines. With 0 they run on their group's "
                    "thread, and must not block",
                    f.machine_threads, 0, 1024);
     return t;

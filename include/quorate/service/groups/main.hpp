@@ -34,12 +34,25 @@ int run_host_program(host_program<Policies> const& program, program_names const&
     }
     if (program.is_durable) raise_open_files_limit();  // each replica has a database
     // Twice what the links need, because clients get at least half of all.
-    else raise_open_files_limit(2 * link_descriptors(cataloging::hosts_max));
+    else raise_open_files_limit(2 * link_descriptors(cataloging::hosts_max) * flags.threads);
     auto const place = place_of(o);
-    auto const disk_threads = 2 * limits.snapshot_jobs_max + 2;
-    return serving_process<served_host<Policies>>{names,        o,       place, log,
-                                                  disk_threads, program, flags, limits}
+    auto const disk_threads = (2 * limits.snapshot_jobs_max + 1) * flags.threads + 1;
+    host_threads threads{flags.threads};
+    return serving_process<served_host<Policies>>{names,   o,     place,  log,     disk_threads,
+                                                  program, flags, limits, &threads}
         .run();
+}
+
+/// Why the program cannot run with several threads; empty if it can.
+template <class Policies>
+std::string refuse_threads(host_program<Policies> const& program) {
+    if (program.uses_host)
+        return "--threads: this program uses its host directly (use_host), which needs a single "
+               "thread; omit the flag";
+    if (hosting::allows_threads<Policies> && hosting::can_share_port<typename Policies::transport>)
+        return "";
+    return "--threads: this program's own transport cannot share its port among threads; omit the "
+           "flag";
 }
 
 template <class Policies>
@@ -57,7 +70,8 @@ int serve_groups_main(int argc, char** argv, host_program<Policies> const& progr
     server_settings settings{std::move(table)};
     auto const complete = [&] {
         service::fit_host_limits(settings, limits, flags.process.limits, program.is_durable);
-        auto const error = complete_host_flags(flags);
+        auto error = complete_host_flags(flags);
+        if (error.empty() && flags.threads != 1) error = service::refuse_threads(program);
         return error.empty() ? service::refuse_limits(limits) : error;
     };
     auto const check = [&] {

@@ -3,9 +3,12 @@
 #ifndef QUORATE_SERVICE_GROUPS_OFFLINE_COMMANDS_HPP
 #define QUORATE_SERVICE_GROUPS_OFFLINE_COMMANDS_HPP
 
+#include <algorithm>
+#include <cstdint>
 #include <cstdio>
 #include <filesystem>
 #include <initializer_list>
+#include <map>
 #include <quorate/backups/group_salvage.hpp>
 #include <quorate/backups/host_restorer.hpp>
 #include <quorate/hosting/group_recovery.hpp>
@@ -50,11 +53,46 @@ inline void print_line(std::initializer_list<codecs::text_part> parts) {
     std::puts(codecs::concat(parts).c_str());
 }
 
+/// `find_groups_without_quorum` for the logs of all threads.
+template <class Policies>
+std::pair<std::vector<group_id>, failure> find_lost_on_threads(offline_host<Policies> const& h) {
+    std::vector<group_id> all;
+    for (std::uint32_t i = 0; i < h.flags.threads; ++i) {
+        auto own = hosting::options_of_thread(h.options, i);
+        auto [groups, bad] = hosting::find_groups_without_quorum(own, h.flags.lost);
+        if (bad) return {{}, std::move(bad)};
+        all.insert(all.end(), groups.begin(), groups.end());
+    }
+    return {std::move(all), failure{}};
+}
+
+/// `recover_groups` for the logs of all threads. A witness refuses, but reports its logs.
+template <class Policies>
+std::pair<std::map<group_id, lost_quorum_report>, failure> recover_on_threads(
+    offline_host<Policies> const& h, std::vector<group_id> const& groups, bool writes) {
+    std::map<group_id, lost_quorum_report> all;
+    failure first;
+    for (std::uint32_t i = 0; i < h.flags.threads && (!first || h.options.witness); ++i) {
+        auto own = hosting::options_of_thread(h.options, i);
+        auto share = groups;
+        std::erase_if(share,
+                      [&](group_id g) { return hosting::thread_of(g, h.flags.threads) != i; });
+        auto [reports, bad] = hosting::recover_groups(own, share, h.alone(), writes);
+        if (bad && writes && !all.empty())
+            bad.text += codecs::concat(
+                {"; ", all.size(),
+                 " groups of other threads were recovered, so repeat the command on this host"});
+        all.merge(reports);
+        if (!first) first = std::move(bad);
+    }
+    return {std::move(all), std::move(first)};
+}
+
 /// `--lost`, with or without `--recover`.
 template <class Policies>
 int recover_groups_command(offline_host<Policies>& h) {
     auto const& f = h.flags;
-    auto [groups, not_found] = hosting::find_groups_without_quorum(h.options, f.lost);
+    auto [groups, not_found] = service::find_lost_on_threads(h);
     if (not_found.code == errc::store_locked) not_found.text += "; stop the host first";
     if (not_found) return h.fail(not_found.text);
     for (auto const group : f.except)  // a mistyped number must not let the intended group through
@@ -64,18 +102,21 @@ int recover_groups_command(offline_host<Policies>& h) {
                           "lists the lost groups");
     if (f.recovers && groups.empty())
         return h.fail("there is no group to recover: check that --lost names every lost host");
-    auto const [reports, bad] = hosting::recover_groups(h.options, groups, h.alone(), f.recovers);
+    // No log may change if a later thread refuses one of its groups.
+    bool const writes =
+        f.recovers && (f.threads == 1 || !service::recover_on_threads(h, groups, false).second);
+    auto const [reports, bad] = service::recover_on_threads(h, groups, writes);
     for (auto const& [group, report] : reports)
         if (!bad || h.options.witness)
             print_line({"group ", group.value, ": the log ends at index ", report.last.index.value,
                         " of term ", report.last.term.value});
     if (bad) return h.fail(bad.text);
-    if (!f.recovers && !reports.empty())
+    if (!writes && !reports.empty())
         std::puts(
             "Nothing was changed. Run this on each surviving host, and add --recover only "
             "on the one whose log\nends in the highest term, and then at the highest "
             "index. Read doc/groups.md first.");
-    print_line({reports.size(), f.recovers ? " groups recovered" : " groups to recover"});
+    print_line({reports.size(), writes ? " groups recovered" : " groups to recover"});
     return 0;
 }
 
@@ -148,14 +189,15 @@ int salvage_group_command(offline_host<Policies>& h) {
     auto o = h.flags.process;
     while (o.salvage.size() > 1 && o.salvage.ends_with('/')) o.salvage.pop_back();
     auto const group = h.flags.groups.front();
+    auto own = hosting::options_of_thread(h.options, hosting::thread_of(group, h.flags.threads));
     auto const next =
         "start this host again, and restore " + o.salvage + " on a new host (doc/repair.md)";
     auto const make = [&](process_options const& in_scratch) {
-        if (h.program.syncs) service::copy_database(h.options, group, in_scratch.directory);
+        if (h.program.syncs) service::copy_database(own, group, in_scratch.directory);
         return h.maker_of(group)(in_scratch);
     };
     return run_salvage(o, h.names, make, next, [&](auto& machine, work_progress& progress) {
-        return backups::salvage_replica(machine, h.options, group, o.salvage, o.skipped_commands,
+        return backups::salvage_replica(machine, own, group, o.salvage, o.skipped_commands,
                                         progress);
     });
 }

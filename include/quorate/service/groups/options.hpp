@@ -23,6 +23,7 @@ namespace quorate::inline v1 {
 struct serve_groups_policies : serve_policies {
     using quorum = quorums::majority_or_tree;
     using observer = service::host_observer;
+    using threaded_host_tag = void;  ///< compiles the code for `--threads`
 };
 
 namespace service {
@@ -54,7 +55,7 @@ struct serve_groups_options {
     std::function<void(host_options<policies>&, catalog_options&, server_options&)> configure{};
     /// Gets the host and its catalog before the host opens, for work of the program's own on the
     /// host's executor. Both live until `serve_groups` returns; handlers that have not run by then
-    /// are destroyed.
+    /// are destroyed. A program that sets it refuses `--threads` above 1.
     std::function<void(host_type&, catalog<policies>&)> use_host{};
     std::string version{};  ///< of the program, such as "1.4.2"; see `admin_options::version`
     /// For a program whose existing command lines have a peer port that other hosts can reach

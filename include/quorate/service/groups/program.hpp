@@ -45,6 +45,7 @@ struct host_program {
         make_host;
     /// For a command that runs no host. Throws if the program declines the group.
     std::function<driver::hosted_machine(replica_info const&)> make_machine;
+    bool uses_host;  ///< it has set `use_host`
 };
 
 /// Does what `serve_groups` describes. Defined in main.hpp.
@@ -82,7 +83,8 @@ int serve_groups_with(int argc, char** argv, serve_groups_options<M, Choice> o,
         {std::move(o.name), std::move(o.summary), std::move(o.flags), std::move(o.defaults),
          std::move(o.configure), std::move(o.version), o.tolerates_open_peer_port,
          service::table_of<sessions<M>>(), backups::state_versions::of<sessions<M>>(),
-         durable_machine<sessions<M>>, syncing_machine<sessions<M>>, make_host, make_machine});
+         durable_machine<sessions<M>>, syncing_machine<sessions<M>>, make_host, make_machine,
+         static_cast<bool>(o.use_host)});
 }
 
 }  // namespace quorate::inline v1::service

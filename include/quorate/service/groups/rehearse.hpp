@@ -43,7 +43,7 @@ public:
 
     failure run() {
         return rehearse_on_copy(
-            host_.flags.process, snapshot_folders(),
+            host_.flags.process, folders_to_copy(),
             [this](auto const& data, auto const& scratch) { return run_on(data, scratch); });
     }
 
@@ -56,29 +56,29 @@ private:
     bool is_selected(group_id group) const {
         return host_.flags.groups.empty() || std::ranges::binary_search(host_.flags.groups, group);
     }
-    std::vector<std::string> snapshot_folders() const {
+    std::vector<std::string> folders_to_copy() const {
+        std::vector<std::string> folders;
+        for (std::uint32_t i = 0; i < host_.flags.threads; ++i) {
+            if (i != 0) folders.push_back(hosting::folder_of_thread(i));
+            add_snapshots(i == 0 ? "snapshots" : folders.back() + "/snapshots", folders);
+        }
+        return folders;
+    }
+    void add_snapshots(std::string const& parent, std::vector<std::string>& folders) const {
         std::vector<std::string> names;
         static_cast<void>(
-            log_stores::system_files{}.list(host_.options.directory + "/snapshots", names));
-        std::vector<std::string> folders{"snapshots"};
+            log_stores::system_files{}.list(host_.options.directory + "/" + parent, names));
+        folders.push_back(parent);
         for (auto const& name : names)
             if (auto const group = hosting::group_of_directory(name); group && is_selected(group))
-                folders.push_back("snapshots/" + name);
-        return folders;
+                folders.push_back(codecs::concat({parent, "/", name}));
     }
     failure run_on(std::string const& data, std::string const& scratch) {
         host_.options.directory = data;
-        hosting::stopped_log<Policies> log{host_.options};
-        if (auto f = log.open(open_mode::must_exist)) return f;
-        for (group_id const group : host_.flags.groups)
-            if (!log.find(group))
-                return {errc::wrong_group,
-                        codecs::concat({"this host has no replica of group ", group.value,
-                                        "; correct --groups, or use another host"})};
-        for (group_id const group : log.images().groups())
-            if (auto const image = log.find(group); image && is_selected(group))
-                if (auto f = rehearse(log, *image, scratch + "/group"))
-                    return {f.code, codecs::concat({"group ", group.value, ": ", f.text})};
+        for (std::uint32_t i = 0; i < host_.flags.threads; ++i) {
+            auto own = hosting::options_of_thread(host_.options, i);
+            if (auto f = run_thread(own, scratch)) return f;
+        }
         report_.add(
             {"replayed: ", now_.commands(), " commands in ", now_.groups.size(), " groups"});
         if (compared_.count() != 0) report_.add({"compared: ", compared_.name()});
@@ -86,8 +86,23 @@ private:
         report_.end_groups(before_.has_value());
         return {};
     }
-    failure rehearse(hosting::stopped_log<Policies> const& log, hosting::group_image& image,
-                     std::string const& scratch) {
+    failure run_thread(host_options<Policies>& own, std::string const& scratch) {
+        hosting::stopped_log<Policies> log{own};
+        if (auto f = log.open(open_mode::must_exist)) return f;
+        for (group_id const group : host_.flags.groups)
+            if (hosting::thread_of(group, host_.flags.threads) == own.thread.index &&
+                !log.find(group))
+                return {errc::wrong_group,
+                        codecs::concat({"this host has no replica of group ", group.value,
+                                        "; correct --groups, or use another host"})};
+        for (group_id const group : log.images().groups())
+            if (auto const image = log.find(group); image && is_selected(group))
+                if (auto f = rehearse(own, log, *image, scratch + "/group"))
+                    return {f.code, codecs::concat({"group ", group.value, ": ", f.text})};
+        return {};
+    }
+    failure rehearse(host_options<Policies>& of_thread, hosting::stopped_log<Policies> const& log,
+                     hosting::group_image& image, std::string const& scratch) {
         auto const& o = host_.flags.process;
         auto const group = image.group;
         auto const contents = log.contents_of(image);
@@ -100,8 +115,7 @@ private:
                 before = before_->groups.at(group.value);
             rehearser<group_policies> steps{o,       image.log, contents, log.snapshots_of(image),
                                             machine, own};
-            auto types =
-                driver::type_record_in(host_.options, host_.options.store.files, machine.traits());
+            auto types = driver::type_record_in(of_thread, of_thread.store.files, machine.traits());
             if (auto f = steps.run(std::move(types), log.store(), before, now_.groups[group.value]))
                 return f;
         }

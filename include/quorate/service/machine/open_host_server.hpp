@@ -24,6 +24,12 @@
 /// `Engine` is a `hosting::host_engine`, as in admin/make_host_handle.hpp.
 namespace quorate::inline v1::service {
 
+inline failure lack_of_group() {
+    return {errc::wrong_group,
+            "this server is a host of many groups: the request must name a group; use "
+            "client::for_group"};
+}
+
 /// Finds the replicas that a port serves, through the program's function.
 template <class Engine>
 class replica_finder {
@@ -35,10 +41,7 @@ public:
 
     /// See `served_nodes::find`.
     failure find(group_id group, node_calls& out) {
-        if (!group)
-            return {errc::wrong_group,
-                    "this server is a host of many groups: the request must name a group; use "
-                    "client::for_group"};
+        if (!group) return lack_of_group();
         std::lock_guard const lock{guard_};
         if (!find_) return shutting_down();
         auto node = find_(group);

@@ -59,7 +59,7 @@ inline failure copy_data_directory(std::filesystem::path const& from,
         if (auto const e = list_files(from, folder, names); e && !is_gone(e))
             return cannot_copy(from / folder, e);
     // Windows lets nobody read a lock that is held.
-    std::erase(names, "lock");
+    std::erase_if(names, [](fs::path const& name) { return name.filename() == "lock"; });
     // A running node removes the oldest files first.
     std::ranges::sort(names);
 
