@@ -17,7 +17,7 @@ from comparison import Comparison, ratios, spread
 
 HEAD = struct.Struct("<IQBQ")  # of a frame: size, request, kind, group (doc/formats/stream.md)
 WRITE = 5
-CONNECTIONS = 8
+CONNECTIONS = 4
 WARM_UP = 1  # seconds
 
 
@@ -98,6 +98,8 @@ class Bench(Comparison):
         """The two hosts do not know each other. The ID of each is its number of threads."""
         with Cluster(self.given.bin / "shard_server", "--replicas", 1, "--stable-after", 1100,
                      "--create", f"1-{self.given.groups}", ids=[1, 2], parent=self.given.dir) as c:
+            # A late timer must not make a host reject writes.
+            c.add_flags("--max-awake-groups", 100_000, "--max-pending-writes", 100_000)
             for host in c:
                 host.start("--threads", host.id, "--found", host.member()).await_open()
             until("all groups have a leader",
