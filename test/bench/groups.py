@@ -16,11 +16,12 @@ import tempfile
 import time
 from collections.abc import Callable, Iterator, Sequence
 
-from cluster import skip, until
+from cluster import Network, isolate, skip, skip_all, until
 from hosts import PATIENCE, Host, ask_all, each, start_all, three_hosts, total, wait_for_rest
 
 MANY = 10_000
 COMPARED = 1000
+CPU_MAX = {1: 1.0, COMPARED: 0.5, MANY: 0.6}  # per write, relative to the baseline
 REST_PERIOD = 60  # seconds between two heartbeats of a resting leader
 WRITES_IN_FLIGHT = 256
 LOAD_SECONDS = 10
@@ -170,10 +171,17 @@ class Bench(Parts):
         self.directory = given.dir
         self.turns = given.turns
         self.huge_groups = given.huge
+        self.busy_groups = given.busy
+        self.network: Network | None = None
+        if given.round_trip:
+            if not Network.is_possible() or not isolate():
+                skip_all("--round-trip needs /dev/net/tun and network namespaces; run as root")
+            self.network = Network(3)
+            self.network.set_round_trips(lambda *_: given.round_trip)
 
     @contextlib.contextmanager
     def empty_hosts(self, library: Library, **options: int) -> Iterator[list[Host]]:
-        with three_hosts(library.server, self.directory, **options) as hosts:
+        with three_hosts(library.server, self.directory, self.network, **options) as hosts:
             start_all(hosts)
             yield hosts
 
@@ -301,7 +309,7 @@ class Bench(Parts):
     # ---- beside dragonboat
 
     def busy(self) -> None:
-        for groups, cpu_max in (1, 1.0), (COMPARED, 0.5), (MANY, 0.6):
+        for groups in self.busy_groups:
             peers = [self.baseline, self.dragonboat if groups == COMPARED else None]
             loads = self.write_in_turns([self.quorate, *filter(None, peers)], groups)
             for peer in filter(None, peers):
@@ -310,7 +318,7 @@ class Bench(Parts):
                 cpu = statistics.median(a.cpu_microseconds / b.cpu_microseconds for a, b in pairs)
                 line = f"{groups:,} groups / {peer.name}: rate {rate:.2f}, CPU {cpu:.2f}"
                 if peer is self.baseline:
-                    self.report(line, cpu <= cpu_max, f"CPU {cpu_max}")
+                    self.report(line, cpu <= CPU_MAX[groups], f"CPU {CPU_MAX[groups]}")
                 else:
                     self.report(line, rate >= 10, "rate 10")
 
@@ -405,6 +413,9 @@ def main() -> None:
     parser.add_argument("--turns", type=positive, default=7, help="of busy and compare_busy")
     parser.add_argument("--huge", type=positive, default=100_000, metavar="GROUPS",
                         help="of the part huge")
+    parser.add_argument("--busy", type=int, nargs="+", choices=CPU_MAX, default=list(CPU_MAX),
+                        help="the numbers of groups in the part busy")
+    parser.add_argument("--round-trip", type=positive, metavar="MS", help="between the hosts")
     given = parser.parse_args()
     bench = Bench(given)
     bench.run(given.only)

@@ -10,7 +10,7 @@ import subprocess
 from collections.abc import Iterator, Sequence
 from typing import Self
 
-from cluster import IDS, Cluster, Json, Program, Server, until
+from cluster import IDS, Cluster, Json, Network, Program, Server, until
 
 PATIENCE = 300  # seconds, because there may be thousands of groups
 
@@ -107,12 +107,15 @@ def check_writes(hosts: Sequence[Host], groups: int) -> None:
 
 
 @contextlib.contextmanager
-def three_hosts(program: str, parent: str | None = None, **options: int) -> Iterator[list[Host]]:
+def three_hosts(program: str, parent: str | None = None, network: Network | None = None, /,
+                **options: int) -> Iterator[list[Host]]:
     """They are not started yet. `parent` is where their temporary folder is made."""
     with Cluster(program, ids=(), program=Program("{id} {dir}"), patience=PATIENCE,
                  parent=parent) as c:
         c.server_type = Host
         hosts = [c.add(number) for number in IDS]
+        if network:
+            network.place(hosts)
         c.add_flags(",".join(host.peer for host in hosts),
                     *(f"{name}={value}" for name, value in options.items()))
         yield hosts
