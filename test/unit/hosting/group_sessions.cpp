@@ -223,4 +223,14 @@ BOOST_AUTO_TEST_CASE(a_message_ends_the_backoff_after_lost_replies) {
     BOOST_TEST(s.step() != "");
 }
 
+// (rule: one-first-configuration)
+BOOST_AUTO_TEST_CASE(a_creator_shows_its_cluster_before_the_binding_is_durable) {
+    auto const creator = replica_identity(1);
+    auto unbound = creator;
+    unbound.cluster = {};
+    group_sessions sessions{{7}, unbound};
+    sessions.introduce(creator);
+    BOOST_TEST((creator.cluster && sessions.self().cluster == creator.cluster));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
