@@ -35,45 +35,48 @@ def put_frame(request: int, group: int) -> bytes:
 
 
 class Writer(Stream):
-    """One connection. It writes once to each of its groups, and repeats that when all are done."""
+    """One connection, with a write in flight for each of its groups."""
 
     def __init__(self, host: Server, groups: range) -> None:
         super().__init__(host.at)
-        self.frames = b"".join(put_frame(i, group) for i, group in enumerate(groups))
-        self.count = len(groups)
+        self.frames = [put_frame(i, group) for i, group in enumerate(groups)]
         self.received = b""
 
-    def send(self) -> None:
-        self.received = b""
-        self.file.write(self.frames)
+    def send(self, frames: list[bytes]) -> None:
+        self.file.write(b"".join(frames))
         self.file.flush()
 
-    def receive(self) -> bool:
-        """Returns whether all replies have come. Successful ones have the same size."""
+    def receive(self) -> list[bytes]:
+        """Returns the frames that were acknowledged. Successful replies have the same size."""
         assert (more := self.file.read1(1 << 20)), "the host has closed the connection"
         self.received += more
         if len(self.received) < HEAD.size:
-            return False
+            return []
         size = HEAD.size + HEAD.unpack_from(self.received)[0]
         assert not any(self.received[HEAD.size::size]), f"a write has failed: {more[-200:]!r}"
-        return len(self.received) == size * self.count
+        end = len(self.received) // size * size
+        replies, self.received = self.received[:end], self.received[end:]
+        return [self.frames[i] for i, in struct.iter_unpack(f"<4xQ{size - 12}x", replies)]
 
 
 def write_for(writers: list[Writer], seconds: float) -> int:
     """Returns the number of acknowledged writes."""
     end, done = time.monotonic() + seconds, 0
+    in_flight = sum(len(writer.frames) for writer in writers)
     with selectors.DefaultSelector() as selector:
         for writer in writers:
             selector.register(writer.descriptor, selectors.EVENT_READ, writer)
-            writer.send()
-        while selector.get_map():
+            writer.send(writer.frames)
+        while in_flight:
+            time.sleep(0.001)  # waking for each reply would take CPU time from the host
             assert (ready := selector.select(PATIENCE)), "the host does not answer"
-            for writer in [key.data for key, _ in ready if key.data.receive()]:
-                done += writer.count
+            for key, _ in ready:
+                frames = key.data.receive()
+                done += len(frames)
                 if time.monotonic() < end:
-                    writer.send()
+                    key.data.send(frames)
                 else:
-                    selector.unregister(writer.descriptor)
+                    in_flight -= len(frames)
     return done
 
 
