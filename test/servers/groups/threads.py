@@ -39,7 +39,7 @@ def placement(trial: Trial, _: argparse.Namespace) -> None:
     first = trial.servers[1]
     await_placement(first, GROUPS, replicas=3, hosts=3)
     with Writes(trial.running, GROUPS, trial.writes) as writes:
-        for group in range(20, 24):  # each thread passes these on to the catalog
+        for group in range(17, 21):  # each thread passes these on to the catalog
             expect((got := create(first, group))[0] == 200, got)
             expect((got := first.post(f"/v1/groups/{group}/destroy", {}))[0] == 200, got)
         trial.start(4)
@@ -57,7 +57,7 @@ def placement(trial: Trial, _: argparse.Namespace) -> None:
 
 def limits(trial: Trial, _: argparse.Namespace) -> None:
     host = start_alone(trial, "--max-groups", GROUPS)
-    for group in range(20, 24):
+    for group in range(17, 21):
         expect("host_full" in str(got := create(host, group)), got)
     expect(host.metric("quorate_elections_won_total") == GROUPS, "the elections")
     until("the count of applied batches",
@@ -70,6 +70,7 @@ def wrong_directories(trial: Trial, _: argparse.Namespace) -> None:
     host, single = start_alone(trial), trial.servers[2]
     exits(trial.servers[3], f"--threads 2 --peer {host.peer}", 1, "another process uses this port")
     host.stop()
+    exits(host, "--threads 2 --rehearse", 1, f"not compared: groups 1-{GROUPS}")
     exits(host, "--threads 0", 2, "from 1 to 64")
     for flags in "", "--threads 3", "--lost 2", "--rehearse":
         exits(host, flags, 1, "was created with --threads 2")

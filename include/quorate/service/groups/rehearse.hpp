@@ -81,10 +81,17 @@ private:
         }
         report_.add(
             {"replayed: ", now_.commands(), " commands in ", now_.groups.size(), " groups"});
-        if (compared_.count() != 0) report_.add({"compared: ", compared_.name()});
-        if (not_compared_.count() != 0) report_.add({"not compared: ", not_compared_.name()});
+        list_groups("compared: ", compared_);
+        list_groups("not compared: ", not_compared_);
         report_.end_groups(before_.has_value());
         return {};
+    }
+    /// The groups ascend only within each thread.
+    void list_groups(char const* heading, std::vector<group_id>& groups) {
+        std::ranges::sort(groups);
+        group_set all;
+        for (group_id const group : groups) all.add(group);
+        if (!groups.empty()) report_.add({heading, all.name()});
     }
     failure run_thread(host_options<Policies>& own, std::string const& scratch) {
         hosting::stopped_log<Policies> log{own};
@@ -119,7 +126,7 @@ private:
             if (auto f = steps.run(std::move(types), log.store(), before, now_.groups[group.value]))
                 return f;
         }
-        (report_.add_group(group, own) ? compared_ : not_compared_).add(group);
+        (report_.add_group(group, own) ? compared_ : not_compared_).push_back(group);
         return {};
     }
 
@@ -127,8 +134,8 @@ private:
     std::optional<saved_group_results> const& before_;
     rehearsal_report& report_;
     saved_group_results& now_;
-    group_set compared_;
-    group_set not_compared_;
+    std::vector<group_id> compared_;
+    std::vector<group_id> not_compared_;
 };
 
 /// `run_rehearsal` for a host. Throws what the program's function for state machines throws.
