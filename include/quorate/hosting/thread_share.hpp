@@ -35,11 +35,11 @@ concept allows_threads = requires { typename Policies::threaded_host_tag; };
 
 /// The thread that runs the group on every host. The result never changes between releases. The
 /// highest numbers belong to the first thread, because a catalog takes one of them. Of the other
-/// groups it gets two for every three of another thread, because it also serves the clients.
+/// groups it gets half as many as another thread, because it also serves the clients.
 inline std::uint32_t thread_of(group_id group, std::uint32_t count) {
     if (count == 1 || group.value >> 32U == UINT32_MAX) return 0;
     auto state = ~group.value;  // other hashes of the number choose its hosts and its leader
-    return static_cast<std::uint32_t>(codecs::splitmix64(state) % (3 * count - 1) + 1) / 3;
+    return static_cast<std::uint32_t>(codecs::splitmix64(state) % (2 * count - 1) + 1) / 2;
 }
 
 /// Inside the host's directory, which itself has the files of the first thread.
