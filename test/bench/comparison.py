@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NoReturn, TypeVar
 
 from cluster import Client, Json, skip
-from groups import Parts
+from groups import Parts, take_turns
 from service import Clusters
 
 T = TypeVar("T")
@@ -80,9 +80,4 @@ class Comparison(Parts):
 
     def take_turns(self, subjects: Iterable[str],
                    measure: Callable[[str], T]) -> dict[str, list[T]]:
-        """Calls `measure(subject)` in each round. Every second round reverses the order."""
-        results: dict[str, list[T]] = {subject: [] for subject in subjects}
-        for number in range(self.given.rounds):
-            for subject in reversed(results) if number % 2 else results:
-                results[subject].append(measure(subject))
-        return results
+        return take_turns(subjects, self.given.rounds, measure)

@@ -14,14 +14,19 @@ import signal
 import statistics
 import tempfile
 import time
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import TypeVar
 
 from cluster import Network, isolate, skip, skip_all, until
 from hosts import PATIENCE, Host, ask_all, each, start_all, three_hosts, total, wait_for_rest
 
+Subject = TypeVar("Subject")
+T = TypeVar("T")
+
 MANY = 10_000
 COMPARED = 1000
 CPU_MAX = {1: 1.0, COMPARED: 0.5, MANY: 0.6}  # per write, relative to the baseline
+CPU_MICROSECONDS_MAX = {1: 10, COMPARED: 40, MANY: 100}
 REST_PERIOD = 60  # seconds between two heartbeats of a resting leader
 WRITES_IN_FLIGHT = 256
 LOAD_SECONDS = 10
@@ -118,7 +123,7 @@ def p99(histogram: collections.Counter[str]) -> int:
     raise AssertionError("no write was acknowledged")
 
 
-def load(hosts: Sequence[Host], seconds: float = LOAD_SECONDS) -> Load:
+def load(hosts: Sequence[Host], seconds: float) -> Load:
     """Each host writes to the groups that it leads, with its share of the writes in flight."""
     leading = each(hosts, "leading")
     before, began = cpu_seconds(hosts), time.monotonic()
@@ -138,6 +143,16 @@ def number(value: float) -> str:
 
 def described(outcomes: collections.Counter[str]) -> str:
     return ", ".join(f"{count:,} {name}" for name, count in outcomes.most_common())
+
+
+def take_turns(subjects: Iterable[Subject], rounds: int,
+               measure: Callable[[Subject], T]) -> dict[Subject, list[T]]:
+    """Calls `measure(subject)` in each round. Every second round reverses the order."""
+    results: dict[Subject, list[T]] = {subject: [] for subject in subjects}
+    for turn in range(rounds):
+        for subject in reversed(results) if turn % 2 else results:
+            results[subject].append(measure(subject))
+    return results
 
 
 class Parts:
@@ -321,19 +336,24 @@ class Bench(Parts):
                     self.report(line, cpu <= CPU_MAX[groups], f"CPU {CPU_MAX[groups]}")
                 else:
                     self.report(line, rate >= 10, "rate 10")
+                    gain = statistics.median(b.p99_milliseconds / a.p99_milliseconds
+                                             for a, b in pairs)
+                    self.report(f"p99: {gain:.2f} times as good", gain >= 5, "5 times")
 
     def write_in_turns(self, libraries: list[Library], groups: int) -> dict[Library, list[Load]]:
-        loads: dict[Library, list[Load]] = {library: [] for library in libraries}
-        for turn in range(self.turns):
-            for library in reversed(libraries) if turn % 2 else libraries:
-                with self.empty_hosts(library) as hosts:
-                    library.create(hosts, groups)
-                    loads[library].append(self.settle_and_load(library, hosts, groups))
+        def measure(library: Library) -> Load:
+            with self.empty_hosts(library) as hosts:
+                library.create(hosts, groups)
+                return self.settle_and_load(library, hosts, groups)
+
+        loads = take_turns(libraries, self.turns, measure)
         for library, found in loads.items():
             figures = [(x.per_second, x.cpu_microseconds, x.p99_milliseconds) for x in found]
-            rate, cpu, slow = (number(statistics.median(x)) for x in zip(*figures, strict=True))
-            self.report(f"{groups:,} groups, {library.name}: {rate} commits a second, "
-                        f"{cpu} us of CPU each, p99 {slow} ms")
+            rate, cpu, slow = (statistics.median(x) for x in zip(*figures, strict=True))
+            self.report(f"{groups:,} groups, {library.name}: {number(rate)} commits a second, "
+                        f"{number(cpu)} us of CPU each, p99 {number(slow)} ms",
+                        library is not self.quorate or cpu <= CPU_MICROSECONDS_MAX[groups],
+                        f"{CPU_MICROSECONDS_MAX[groups]} us")
         return loads
 
     def compare_idle(self) -> None:
