@@ -43,9 +43,13 @@ public:
         auto seen = find_hosts(reach::all);
         std::vector<std::pair<node_id, std::future<listing>>> pending;
         pending.reserve(seen.hosts.size());
-        for (auto const& [id, host] : seen.hosts)
-            pending.emplace_back(id, std::async(std::launch::async | std::launch::deferred,
-                                                [&, h = host] { return list(h, wanted); }));
+        for (auto const& [id, host] : seen.hosts) {
+            // Concurrent requests could take each other's turns at a load balancer indefinitely.
+            auto const how = shares_address(seen, host)
+                                 ? std::launch::deferred
+                                 : std::launch::async | std::launch::deferred;
+            pending.emplace_back(id, std::async(how, [&, h = host] { return list(h, wanted); }));
+        }
         for (auto& [id, future] : pending) {
             auto found = future.get();
             if (!found.error.empty()) {
@@ -106,12 +110,11 @@ private:
             host.at = server.at;
             seen.hosts.emplace(host.id, host);
             refuse_duplicate(seen, host);
+        }
+        for (auto const& [id, host] : seen.hosts) {
             // Such a host would answer the requests for others, with its own replicas.
-            if (host.program_version == service::unreported_version &&
-                std::ranges::any_of(found.servers, [&](seen_server const& other) {
-                    return other.at.text == server.at.text && other.id != server.id;
-                }))
-                seen.refusal = host_name(host.id) + " runs a release of quorate that cannot be " +
+            if (host.program_version == service::unreported_version && shares_address(seen, host))
+                seen.refusal = host_name(id) + " runs a release of quorate that cannot be " +
                                "operated through a load balancer: list the hosts in --at";
         }
         for (auto const& [id, address] : conflicting_addresses(seen)) {
@@ -138,6 +141,11 @@ private:
                 seen.missing.push_back({{}, error});
         }
         return seen;
+    }
+    static bool shares_address(survey const& seen, seen_host const& host) {
+        return std::ranges::any_of(seen.hosts, [&](auto const& other) {
+            return other.first != host.id && other.second.at.text == host.at.text;
+        });
     }
     /// Precondition: the survey has a host with this ID.
     static void refuse_duplicate(survey& seen, seen_host const& host) {
