@@ -343,4 +343,9 @@ BOOST_AUTO_TEST_CASE(a_move_beside_a_held_backup_makes_no_host_full) {
     BOOST_TEST(space_run<database_state>{11}.run(ignored) == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_backup_just_after_a_move_makes_no_host_full) {
+    std::map<std::string, std::uint64_t> ignored;
+    BOOST_TEST(space_run<memory_state>{20034}.run(ignored) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

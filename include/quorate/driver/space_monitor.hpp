@@ -16,6 +16,7 @@
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <string>
+#include <utility>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -78,6 +79,7 @@ public:
         snapshot_bytes_ = snapshot_bytes;
         copies_before_ = copies();
         released_before_ = released();
+        new_need_before_ = new_need_;
     }
     /// Call between `begin` and `end`. `free_space()` may block; if it throws, the space is
     /// unknown.
@@ -97,6 +99,7 @@ public:
         auto const before = status_.level;
         status_ = {};
         measured_ = released_before_;
+        new_need_ -= std::exchange(new_need_before_, 0);
         capacity_ = found_ ? found_->capacity : 0;
         if (found_) {
             reserve_ = std::min(reserve_max_, found_->capacity / 4);
@@ -143,8 +146,11 @@ public:
     }
     /// Whether the disk would be low if these bytes and all reserved ones were written.
     bool would_be_low(std::uint64_t bytes) const {
-        return headroom() < static_cast<std::int64_t>(bytes + reserved() + unmeasured());
+        return headroom() <
+               static_cast<std::int64_t>(bytes + reserved() + unmeasured() + new_need_);
     }
+    /// The next measurement may keep so many more bytes free for snapshots.
+    void expect_need(std::uint64_t bytes) { new_need_ += bytes; }
     /// Whether the reserve covers many copies of this size.
     bool is_small(std::uint64_t bytes) const { return bytes < std::min(mebibyte, reserve_ / 16); }
     /// The most that another copy can write, whatever its estimate.
@@ -215,7 +221,9 @@ private:
     std::uint64_t copies_ = 0;
     std::uint64_t released_ = 0;  ///< all reserved bytes that were given up
     std::uint64_t measured_ = 0;  ///< the part of `released()` that `status_` includes
+    std::uint64_t new_need_ = 0;  ///< from `expect_need`, as far as `status_` may not include it
     // As of the last `begin`.
+    std::uint64_t new_need_before_ = 0;
     std::uint64_t copies_before_ = 0;
     std::uint64_t released_before_ = 0;
     std::uint64_t written_ = 0;

@@ -37,8 +37,9 @@ public:
 
     /// The replica's next snapshot will take about so many bytes. The reserve covers small ones.
     void expect_snapshot(group_id group, std::uint64_t bytes) {
-        if (bytes < (1U << 20U)) large_snapshots_.erase(group);
-        else large_snapshots_[group] = bytes;
+        if (bytes < (1U << 20U)) return void(large_snapshots_.erase(group));
+        auto const before = std::exchange(large_snapshots_[group], bytes);
+        if (before < bytes) watch_.expect_need(bytes - before);
     }
     std::uint64_t snapshot_bytes(group_id group) const {
         auto const at = large_snapshots_.find(group);

@@ -12,6 +12,18 @@ BOOST_AUTO_TEST_SUITE(hosting_host_disk)
 using namespace quorate;
 using namespace std::chrono_literals;
 
+namespace {
+
+constexpr std::uint64_t mib = 1U << 20U;
+
+struct half_empty {
+    static std::optional<disk_space> free_space(std::string const&) {
+        return disk_space{50 * mib, 100 * mib};
+    }
+};
+
+}  // namespace
+
 BOOST_AUTO_TEST_CASE(the_four_largest_snapshots_need_room) {
     struct files {
         static std::optional<disk_space> free_space(std::string const&) {
@@ -31,16 +43,22 @@ BOOST_AUTO_TEST_CASE(the_four_largest_snapshots_need_room) {
     BOOST_TEST(disk.watch().status().needed_bytes == 16U << 20U);
 }
 
+BOOST_AUTO_TEST_CASE(a_new_replica_needs_its_room_before_the_next_measurement) {
+    hosting::host_disk<half_empty> disk{{}, "d", 4 * mib};
+    for (auto const now : {0s, 1s, 2s}) {
+        BOOST_REQUIRE(disk.begin(instant{now}, 0));
+        disk.measure();
+        disk.expect_snapshot({1}, 30 * mib);
+        disk.end();
+        BOOST_TEST(!disk.watch().would_be_low(12 * mib));
+        BOOST_TEST(disk.watch().would_be_low(13 * mib));
+    }
+}
+
 BOOST_AUTO_TEST_CASE(threads_count_their_disk_once) {
-    constexpr std::uint64_t mib = 1U << 20U;
-    struct files {
-        static std::optional<disk_space> free_space(std::string const&) {
-            return disk_space{50 * mib, 100 * mib};
-        }
-    };
     hosting::thread_team team{2};
-    hosting::host_disk<files> first{{}, "d", 4 * mib, {0, 2, &team}};
-    hosting::host_disk<files> second{{}, "d", 4 * mib, {1, 2, &team}};
+    hosting::host_disk<half_empty> first{{}, "d", 4 * mib, {0, 2, &team}};
+    hosting::host_disk<half_empty> second{{}, "d", 4 * mib, {1, 2, &team}};
     auto const measure = [&](instant now) {
         for (auto* const disk : {&first, &second}) {
             BOOST_REQUIRE(disk->begin(now, 0));
