@@ -205,6 +205,11 @@ BOOST_AUTO_TEST_CASE(combinations_that_have_left_a_group_weaker_pass) {
     for (std::uint64_t const seed : {70U, 82U, 973U}) BOOST_TEST(combined_run{seed}.run() == "");
 }
 
+// A full host and a dead one stop several groups, which are then repaired on a spare host.
+BOOST_AUTO_TEST_CASE(the_loss_of_a_spare_host_is_not_blamed_for_groups_that_had_stopped) {
+    BOOST_TEST(combined_run{20019}.run() == "");
+}
+
 BOOST_AUTO_TEST_CASE(an_experiment_in_a_child_process_equals_its_replay) {
     combined_run r{1};
     BOOST_TEST(r.run() == "");

@@ -5,10 +5,12 @@
 
 #include <sys/wait.h>
 #include <unistd.h>
+#include <algorithm>
 #include <array>
 #include <csignal>
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <memory>
 #include <optional>
 #include "catalog_operator.hpp"
@@ -61,6 +63,18 @@ inline void try_writes(operated_fleet& f, std::shared_ptr<slot_set> const& waiti
             for (auto const n : f.refresh(g).replicas()) g.write(n, 0, done(g.id().value));
 }
 
+/// The groups that have begun to get a voter that their rule in `before` lacks.
+inline slot_set with_new_voters(operated_fleet& f,
+                                std::map<group_id, decision_rule> const& before) {
+    slot_set found;
+    for (auto const& old : before)
+        f.group(old.first.value).oracle().for_each_effective_rule([&](decision_rule const& rule) {
+            for (auto const m : rule.voters)
+                if (std::ranges::count(old.second.voters, m) == 0) found.insert(old.first.value);
+        });
+    return found;
+}
+
 /// Destroys these hosts, with the messages that they have in flight. Hosts that are down stay down.
 /// O10 checks that each new write follows all acknowledged ones. The groups `ignored` get none.
 inline damage destroy_hosts(operated_fleet& f, slot_set victims, slot_set ignored) {
@@ -74,12 +88,18 @@ inline damage destroy_hosts(operated_fleet& f, slot_set victims, slot_set ignore
     }
     auto const waiting =
         std::make_shared<slot_set>(slot_set::first(f.groups().size() + 1) - ignored);
-    // Without victims, it asks which groups work now, and must not wait for a repair.
+    std::map<group_id, decision_rule> before;
+    for (auto& g : f.groups())
+        if (auto const* const c = g.oracle().committed_configuration())
+            before.emplace(g.id(), c->now);
+    // Without victims, it asks which groups work now, so a write after a repair does not count.
     for (int rounds = victims.empty() ? 3 : 10; rounds != 0 && !waiting->empty(); --rounds) {
         try_writes(f, waiting);
         f.run_while(f.timeouts(2), [&] { return waiting->empty(); });
+        if (victims.empty())
+            found.stopped = found.stopped | (*waiting & with_new_voters(f, before));
     }
-    found.stopped = *waiting;
+    found.stopped = found.stopped | *waiting;
     found.trace = f.world().trace();
     return found;
 }
