@@ -104,9 +104,7 @@ public:
           disk_{disk},
           cursor_{options.core.inflight_bytes_max},
           // Without an executor for the machine, heartbeats and timers run between two turns.
-          turn_length_{options.core.heartbeat_interval / 10} {
-        turn_.isolates_resets = turn_.may_suspend = true;
-    }
+          turn_length_{options.core.heartbeat_interval / 10} {}
 
     machine_traits const& traits() const { return hosted_.traits(); }
     /// For the jobs that save and load the state.
@@ -119,17 +117,17 @@ public:
     void start_at(log_index base, log_past const& past) {
         cursor_.start_at(base);
         time_.on_loaded(base);
-        turn_.past = past;
+        past_ = past;
         tell_level();
     }
     log_index applied() const { return cursor_.applied(); }
     /// What the log says up to there. Precondition: not busy.
     log_past const& past() const {
         assert(!busy_);
-        return turn_.past;
+        return past_;
     }
-    seen_index& seen() { return turn_.seen; }
-    seen_index const& seen() const { return turn_.seen; }
+    seen_index& seen() { return seen_; }
+    seen_index const& seen() const { return seen_; }
     /// All that was applied since the node started, in bytes of the log, with its marks.
     std::uint64_t applied_bytes() const { return applied_bytes_; }
     /// The log has a mark more.
@@ -144,7 +142,7 @@ public:
     bool is_checking() const { return is_checking_; }
     void set_checking(bool is_checking) { is_checking_ = is_checking; }
     /// Whether the next turn only resets fields of the state, and may block.
-    bool is_reset_next() const { return !busy_ && turn_.is_reset_next; }
+    bool is_reset_next() const { return !busy_ && turn_ && turn_->is_reset_next; }
 
     /// No turn begins while the machine must rest, since its state is being saved.
     void rest(bool must) { rests_ = must; }
@@ -153,9 +151,9 @@ public:
     void await_state(bool must) { awaits_state_ = must; }
 
     /// After `run`: the end of a deferred `apply` that is still to come, or null.
-    machines::apply_signal* pending_apply() const { return turn_.pending.get(); }
+    machines::apply_signal* pending_apply() const { return turn_->pending.get(); }
     /// After `run`: whether the turn needs another `run` once that has come.
-    bool is_suspended() const { return turn_.is_suspended; }
+    bool is_suspended() const { return turn_->is_suspended; }
     /// True once for a turn that began before this time.
     bool take_overdue(instant limit) {
         return began() < limit && !std::exchange(is_overdue_, true);
@@ -168,7 +166,7 @@ public:
         if (std::exchange(spacing_, bytes) != bytes && has_points())
             point_ = (point_ + bytes - 1) / bytes * bytes;
     }
-    bool is_at_point() const { return !busy_ && point_ <= turn_.past.payload_bytes; }
+    bool is_at_point() const { return !busy_ && point_ <= past_.payload_bytes; }
     bool has_points() const { return point_ != never; }
     void pass_point() { point_ = next_point(); }
     /// A snapshot is due. It may hold only what this disk holds, so nothing more is applied.
@@ -180,8 +178,8 @@ public:
         hosted_.replace();
         cursor_.restart_at(at);
         time_.on_loaded(at);
-        turn_.past = past;
-        turn_.is_reset_next = false;
+        past_ = past;
+        if (turn_) turn_->is_reset_next = false;
         point_ = never;
         runs_.reset();
         read_.reset();
@@ -196,30 +194,32 @@ public:
                instant now) {
         reached_point_ = false;
         if (!is_free()) return false;
-        if (point_ == never && turn_.past.payload_bytes != 0) pass_point();
+        if (point_ == never && past_.payload_bytes != 0) pass_point();
         if (is_at_point()) return false;
-        if (!reads && std::max(due(raft), turn_.last) <= applied()) return false;
+        if (!reads && due(raft) <= applied() && (!turn_ || turn_->last <= applied())) return false;
+        if (!turn_) make_turn();
         if (runs_.get_or_make().empty()) {
             fetch(raft, has_callers);
-            turn_.last =
+            turn_->last =
                 runs_->empty() ? cursor_.applied() : std::min(runs_->back().last(), due(raft));
         }
-        if (reads) reads->take_ready(turn_.last, turn_.reads);
-        if (runs_->empty() && turn_.reads.empty()) return false;
-        turn_.runs = {runs_->data(), runs_->size()};
-        turn_.since = now;
-        turn_.until = now + turn_length_;
-        turn_.applied = cursor_.applied();
-        turn_.save_at = point_;
-        turn_.has_callers = has_callers;
-        turn_.cluster = cluster;
-        turn_.time = time_.begin_turn();
+        if (reads) reads->take_ready(turn_->last, turn_->reads);
+        if (runs_->empty() && turn_->reads.empty()) return false;
+        turn_->runs = {runs_->data(), runs_->size()};
+        turn_->since = now;
+        turn_->until = now + turn_length_;
+        turn_->applied = cursor_.applied();
+        turn_->past = past_;
+        turn_->save_at = point_;
+        turn_->has_callers = has_callers;
+        turn_->cluster = cluster;
+        turn_->time = time_.begin_turn();
         return busy_ = true;
     }
     /// Blocks for as long as the machine takes.
     void run() {
-        if (auto bad = hosted_.use_postponed_level()) return void(turn_.bad = std::move(bad));
-        hosted_.run(turn_,
+        if (auto bad = hosted_.use_postponed_level()) return void(turn_->bad = std::move(bad));
+        hosted_.run(*turn_,
                     {&clock_, [](void* clock) { return static_cast<clock_type*>(clock)->now(); }});
     }
     /// Times a job that has the machine for itself. The simulator's `now` may inject a fault,
@@ -233,10 +233,12 @@ public:
     }
     /// What the commands of the turn gave. Valid between `run` and `end`.
     turn_results results() { return hosted_.results(); }
-    /// When the last turn was made.
-    instant began() const { return turn_.since; }
+    /// When the last turn was made. Valid from `begin` until `release_memory`.
+    instant began() const { return turn_->since; }
     /// Cancels a read of the turn that has not begun to run.
-    void cancel(std::uint64_t id) { turn_.cancel(id); }
+    void cancel(std::uint64_t id) {
+        if (turn_) turn_->cancel(id);
+    }
 
     /// Takes what the turn gave. Its failure ends the node. No follower or watcher is expected to
     /// ask for the entries up to `unneeded`.
@@ -244,20 +246,21 @@ public:
         assert(busy_);
         hosted_.forget_results();
         busy_ = false;
+        past_ = turn_->past;
         reached_point_ = is_at_point();
-        applied_bytes_ += turn_.bytes;
+        applied_bytes_ += turn_->bytes;
         // A shared log keeps all entries in memory, so it has none to release.
-        cursor_.advance(turn_.applied, log_stores::log_sharer<store_type> ? 0 : turn_.bytes);
-        turn_.bytes = 0;
-        if (!turn_.bad) time_.end_turn(turn_.applied);
-        if (turn_.applied == turn_.last) runs_->clear();
+        cursor_.advance(turn_->applied, log_stores::log_sharer<store_type> ? 0 : turn_->bytes);
+        turn_->bytes = 0;
+        if (!turn_->bad) time_.end_turn(turn_->applied);
+        if (turn_->applied == turn_->last) runs_->clear();
         was_cut_ = false;
         is_overdue_ = false;
-        if (!turn_.reads.empty()) end_reads(*reads);
+        if (!turn_->reads.empty()) end_reads(*reads);
         if (auto const upto = cursor_.releasable(unneeded)) disk_.store().release(upto);
-        if (turn_.bad.code == errc::machine_failed && turn_.applied < turn_.last)
-            turn_.bad.text += "; if all replicas stop here, see --salvage in doc/repair.md";
-        return std::exchange(turn_.bad, {});
+        if (turn_->bad.code == errc::machine_failed && turn_->applied < turn_->last)
+            turn_->bad.text += "; if all replicas stop here, see --salvage in doc/repair.md";
+        return std::exchange(turn_->bad, {});
     }
     /// Could another turn begin at once?
     template <class Raft>
@@ -282,11 +285,14 @@ public:
         if (busy_) return;
         hosted_.release_memory();
         cursor_.release_memory();
-        core::release_if_empty(turn_.reads);
         if (runs_ && runs_->empty()) runs_.reset();
+        if (!runs_ && turn_ && !turn_->pending) turn_.reset();
     }
     /// The execution context is gone, and no turn is under way: destroys all handlers uncalled.
-    void drop() { auto const dropped = std::exchange(turn_.reads, {}); }
+    void drop() {
+        if (!turn_) return;
+        auto const dropped = std::exchange(turn_->reads, {});
+    }
 
 private:
     /// At most this many entries and bytes are given in one turn. Without a disk, turns are small,
@@ -300,17 +306,22 @@ private:
         return machine;
     }
 
+    void make_turn() {
+        auto& turn = turn_.get_or_make();
+        turn.seen = &seen_;
+        turn.isolates_resets = turn.may_suspend = true;
+    }
+
     /// A lower level before an import would erase the fields of later releases.
     void tell_level() {
-        auto const level = turn_.past.era.level;
+        auto const level = past_.era.level;
         if (traits().loads_in_place || awaits_state_) hosted_.postpone_level(level);
         else hosted_.use_level(level);
     }
 
     static constexpr std::uint64_t never = ~std::uint64_t{0};
     std::uint64_t next_point() const {
-        return turn_.past.payload_bytes == 0 ? never
-                                             : (turn_.past.payload_bytes / spacing_ + 1) * spacing_;
+        return past_.payload_bytes == 0 ? never : (past_.payload_bytes / spacing_ + 1) * spacing_;
     }
 
     /// Up to here the log may be applied now. A machine that keeps its state itself gets only what
@@ -322,12 +333,12 @@ private:
     }
 
     void end_reads(read_waiters& reads) {
-        auto const ran = std::exchange(turn_.answered, 0);
+        auto const ran = std::exchange(turn_->answered, 0);
         reads.ended(ran);
-        turn_.reads.erase(turn_.reads.begin(),
-                          turn_.reads.begin() + static_cast<std::ptrdiff_t>(ran));
-        was_cut_ = !turn_.reads.empty();
-        reads.give_back(turn_.last, turn_.reads);
+        turn_->reads.erase(turn_->reads.begin(),
+                           turn_->reads.begin() + static_cast<std::ptrdiff_t>(ran));
+        was_cut_ = !turn_->reads.empty();
+        reads.give_back(turn_->last, turn_->reads);
     }
 
     /// Gives the turn the entries that are next. If they are not in memory they are asked for from
@@ -357,7 +368,9 @@ private:
     store_lane<store_type>& disk_;
     apply_cursor cursor_;
     duration turn_length_;
-    machine_turn turn_;
+    log_past past_;
+    seen_index seen_;
+    core::on_demand<machine_turn> turn_;
     std::uint64_t spacing_ = std::uint64_t{1} << 26U;
     std::uint64_t point_ = never;       ///< machine_turn::save_at
     core::on_demand<entry_runs> runs_;  ///< that the turn is about

@@ -162,18 +162,19 @@ public:
     /// A message of the protocol: neither a forwarded write nor a chunk of a snapshot.
     void on_parcel(parcel const& p) {
         if (!works()) return;
+        auto& received = received_.get_or_make();
         if (auto const* a = std::get_if<messages::append>(&p.message.body)) {
             failure fatal;
-            if (!describe_entries<rules_of<Policies>>(*a, p.message.term, p.entries, received_,
+            if (!describe_entries<rules_of<Policies>>(*a, p.message.term, p.entries, received,
                                                       fatal))
                 return;
             if (options_.witness && !fatal) fatal = check_no_commands(p.entries, p.message.from.id);
             if (fatal) return fail(std::move(fatal));
         } else if (auto const* offer = std::get_if<messages::snapshot_offer>(&p.message.body)) {
-            received_.terms = core::decode_history(p.body.view(), offer->snapshot.at);
+            received.terms = core::decode_history(p.body.view(), offer->snapshot.at);
         }
         auto&& effects = no_effects();
-        raft_->receive(p.message, received_, now(), effects);
+        raft_->receive(p.message, received, now(), effects);
         obey(effects, p.entries);
         note_leader_commit(p.message);
         if (auto const& m = p.message; waiters_.time() && m.term == raft_->current_term())
@@ -331,7 +332,7 @@ public:
         requires rests
     {
         raft_->release_memory();
-        received_ = {};
+        received_.reset();
         if (news_ && news_->empty()) news_.reset();
     }
 
@@ -545,7 +546,7 @@ private:
     std::optional<raft_type> raft_;
     // Scratch for the last input.
     [[no_unique_address]] std::conditional_t<rests, std::monostate, core::effects> effects_;
-    core::received_entries<quorum> received_;
+    core::on_demand<core::received_entries<quorum>> received_;
     failure failure_;
     core::on_demand<news> news_;
     batch batch_;

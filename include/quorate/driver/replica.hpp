@@ -866,14 +866,14 @@ private:
     store_lane<store_type> disk_;
     announcer<observer_type> says_;
     machine_lane<Policies> machine_;
-    type_record_of<Policies>
-        types_;  ///< reads the options of snapshots, before `snapshots_` takes them
+    /// Reads the options of snapshots, before `snapshots_` takes them.
+    [[no_unique_address]] type_record_of<Policies> types_;
     waiters<Policies, network_type> waiters_;
     pump_type pump_;
     admin_calls<Policies, pump_type, network_type> admin_;
     snapshots<Policies, network_type> snapshots_;
     conductor<Policies> conductor_;
-    std::conditional_t<measures_disk, space_monitor, unmeasured_space> space_;
+    [[no_unique_address]] std::conditional_t<measures_disk, space_monitor, unmeasured_space> space_;
     stuck_log stuck_;
     core::on_demand<storage_check> check_;
     status_waiters status_waiters_;

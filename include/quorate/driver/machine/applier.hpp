@@ -68,8 +68,8 @@ struct machine_turn {
     /// It ends behind the entry with which `past.payload_bytes` reaches this: there all nodes save
     /// the same state (rule: same-points-everywhere).
     std::uint64_t save_at = ~std::uint64_t{0};
-    seen_index seen;          ///< by callers of this node, in any turn
-    bool has_callers = true;  ///< somebody waits for results
+    seen_index* seen = nullptr;  ///< by callers of this node, in any turn
+    bool has_callers = true;     ///< somebody waits for results
     /// An entry that resets fields of the state takes as long as a save. If this is true, that
     /// entry gets a turn without other entries and reads (rule: resets-leave-the-strand).
     bool isolates_resets = false;
@@ -234,7 +234,7 @@ public:
             t.bad = std::move(thrown);
             if constexpr (takes_batches) indices_.clear(), batch_.clear();  // there was one batch
         }
-        t.seen.rise(t.applied);
+        if (t.seen) t.seen->rise(t.applied);
         if (t.bad || t.applied < t.last || t.reads.empty() || is_reset) return;
         // Reads have as much time again. Otherwise slow commands would keep them waiting for ever.
         auto const now = clock.now();

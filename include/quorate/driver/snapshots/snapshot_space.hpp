@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/driver/space_monitor.hpp>
 #include <quorate/time.hpp>
 
@@ -66,8 +67,10 @@ public:
     }
     /// When a replica at rest must report its progress, or ask again.
     instant deadline(instant now) const {
-        if (now < save_at_) return save_at_;
-        return saving_ == 0 && receiving_ == 0 ? instant::max() : now + timeout_ / 5;
+        if (now < save_at()) return save_at();
+        bool const reserves =
+            (save_ && save_->reserved != 0) || (transfer_ && transfer_->reserved != 0);
+        return reserves ? now + timeout_ / 5 : instant::max();
     }
 
     /// Reserves the estimated bytes of a save. If they do not fit, it first waits for other
@@ -75,16 +78,17 @@ public:
     /// because the state may be smaller than the estimate.
     verdict reserve_save(std::uint64_t bytes, bool compacts, instant now) {
         if (!is_measured()) return {};
+        save_.get_or_make();
         auto const missing = disk_->missing(bytes, copy_kind::temporary);
         if (missing != 0 && must_wait(bytes, compacts, now)) {
-            save_at_ = now + timeout_ / 5;
+            save_->retry_at = now + timeout_ / 5;
             return {.must_wait = true};
         }
-        save_at_ = instant::min();
+        save_->retry_at = instant::min();
         is_save_refused_ = missing != 0 && !compacts;
         if (is_save_refused_) return {.missing = missing};
         auto const bytes_max = disk_->usable();
-        save_bytes_ = std::min(bytes, bytes_max);
+        save_->bytes = std::min(bytes, bytes_max);
         on_saved(0);
         return {.bytes_max = bytes_max};
     }
@@ -93,13 +97,14 @@ public:
         if (is_measured()) return {.bytes_max = disk_->usable()};
         return {.must_wait = disk_ && disk_->awaits_first_measurement()};
     }
-    instant save_at() const { return save_at_; }
+    instant save_at() const { return save_ ? save_->retry_at : instant::min(); }
     bool is_save_refused() const { return is_save_refused_; }
     void on_saved(std::uint64_t bytes) {
-        if (disk_) disk_->set_reserved(saving_, save_bytes_ - std::min(save_bytes_, bytes));
+        if (save_)
+            disk_->set_reserved(save_->reserved, save_->bytes - std::min(save_->bytes, bytes));
     }
     void on_save_ended() {
-        save_bytes_ = 0;
+        if (save_) save_->bytes = 0;
         on_saved(0);
     }
 
@@ -107,80 +112,89 @@ public:
     /// that stalls, as after the loss of its sender, holds nothing until it is active again.
     std::uint64_t reserve_transfer(transfer rest, bool is_active, instant now) {
         if (!is_measured()) return 0;
-        if (is_active || rest.bytes != transfer_bytes_) active_at_ = now;
-        transfer_bytes_ = rest.bytes;
-        if (active_at_ + 10 * timeout_ <= now) rest = {};
-        bool const is_new = receiving_ == 0;
+        transfer_.get_or_make();
+        if (is_active || rest.bytes != transfer_->bytes) transfer_->active_at = now;
+        transfer_->bytes = rest.bytes;
+        if (transfer_->active_at + 10 * timeout_ <= now) rest = {};
+        bool const is_new = transfer_->reserved == 0;
         bool const is_loading = !is_new && rest.uncertain != 0 && rest.uncertain == rest.bytes;
         if (is_loading && disk_->room() == 0) has_run_out_ = true;
         auto const missing =
             is_new ? disk_->missing(charged(rest), rest.kind) : disk_->overrun(charged(rest));
         is_transfer_refused_ = is_new && missing != 0;
         if (is_transfer_refused_) disk_->measure_soon();
-        else disk_->set_reserved(receiving_, rest.bytes);
+        else disk_->set_reserved(transfer_->reserved, rest.bytes);
         return missing;
     }
     bool is_transfer_refused() const { return is_transfer_refused_; }
     bool is_disk_contended() const { return disk_->reserved() != 0; }
     void on_transfer_ended() {
-        transfer_bytes_ = 0;
-        if (disk_) disk_->set_reserved(receiving_, 0);
+        if (!transfer_) return;
+        transfer_->bytes = 0;
+        if (disk_) disk_->set_reserved(transfer_->reserved, 0);
     }
     /// A transfer has lacked space. Returns the time until the next one, which doubles. The core
     /// asks for a transfer once per `interval`.
     duration pause_transfers(duration interval, instant now) {
-        pause_ = std::clamp(2 * pause_, interval, 16 * interval);
-        transfer_at_ = now + pause_ - interval;
-        return pause_;
+        transfer_.get_or_make();
+        transfer_->pause = std::clamp(2 * transfer_->pause, interval, 16 * interval);
+        transfer_->retry_at = now + transfer_->pause - interval;
+        return transfer_->pause;
     }
     /// A refused transfer has cost nothing, so its pause ends as soon as there is room.
     bool may_fetch(transfer whole, instant now) const {
-        return transfer_at_ <= now ||
+        return !transfer_ || transfer_->retry_at <= now ||
                (is_transfer_refused_ && disk_->missing(charged(whole), whole.kind) == 0);
     }
     void on_installed() {
-        pause_ = {};
-        transfer_at_ = instant::min();
+        if (!transfer_) return;
+        transfer_->pause = {};
+        transfer_->retry_at = instant::min();
     }
 
 private:
+    // A host's small replicas usually need neither. `reserved` is a share of the monitor's sum.
+    struct save_state {
+        std::uint64_t reserved = 0;
+        std::uint64_t bytes = 0;    ///< that the running save has reserved at first
+        std::uint64_t awaited = 0;  ///< the first measurement after the other copies have gone
+        instant waits_since{};
+        instant retry_at = instant::min();
+    };
+    struct transfer_state {
+        std::uint64_t reserved = 0;
+        std::uint64_t bytes = 0;  ///< as last reported
+        instant active_at{};
+        instant retry_at = instant::min();
+        duration pause{};
+    };
+
     bool is_measured() const { return disk_ && disk_->capacity() != 0; }
     std::uint64_t charged(transfer t) const { return t.bytes - (has_run_out_ ? 0 : t.uncertain); }
     /// Other copies may take minutes, so the wait is bounded unless a compaction needs their space.
     bool must_wait(std::uint64_t bytes, bool compacts, instant now) {
-        if (save_at_ + 5 * timeout_ < now) {
-            waits_since_ = now;
-            awaited_ = 0;
+        if (save_->retry_at + 5 * timeout_ < now) {
+            save_->waits_since = now;
+            save_->awaited = 0;
         }
         auto const next = disk_->measure_soon();
         if (disk_->reserved() + disk_->copies() != 0) {
-            awaited_ = 0;
+            save_->awaited = 0;
             bool const is_blocked = compacts && disk_->reserved() != 0 && disk_->usable() < bytes;
             // Other replicas are about to delete the snapshots that they have replaced.
             bool const expects_room = compacts && copies_ < disk_->copies() &&
                                       disk_->missing(bytes, copy_kind::added) != 0;
-            return is_blocked || now < waits_since_ + (expects_room ? 120 : 5) * timeout_;
+            return is_blocked || now < save_->waits_since + (expects_room ? 120 : 5) * timeout_;
         }
-        if (awaited_ == 0) awaited_ = next;
-        return disk_->measurements() < awaited_;
+        if (save_->awaited == 0) save_->awaited = next;
+        return disk_->measurements() < save_->awaited;
     }
 
     space_monitor* disk_ = nullptr;
     duration timeout_;
-    // Its shares of the monitor's sums.
-    std::uint64_t saving_ = 0;
-    std::uint64_t receiving_ = 0;
-    std::uint64_t copies_ = 0;
-
-    std::uint64_t save_bytes_ = 0;  ///< that the running save has reserved at first
-    std::uint64_t awaited_ = 0;     ///< the first measurement after the other copies have gone
-    instant waits_since_{};
-    instant save_at_ = instant::min();
-
-    std::uint64_t transfer_bytes_ = 0;  ///< as last reported
-    instant active_at_{};
-    instant transfer_at_ = instant::min();
-    duration pause_{};
+    std::uint64_t copies_ = 0;  ///< its share of the monitor's sum
+    core::on_demand<save_state> save_;
+    core::on_demand<transfer_state> transfer_;
     bool is_save_refused_ = false;
     bool is_transfer_refused_ = false;
     bool has_run_out_ = false;  ///< of space during a load, so uncertain bytes come here
