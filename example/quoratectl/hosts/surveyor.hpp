@@ -110,11 +110,12 @@ private:
             host.at = server.at;
             seen.hosts.emplace(host.id, host);
             refuse_duplicate(seen, host);
-        }
-        for (auto const& [id, host] : seen.hosts) {
             // Such a host would answer the requests for others, with its own replicas.
-            if (host.program_version == service::unreported_version && shares_address(seen, host))
-                seen.refusal = host_name(id) + " runs a release of quorate that cannot be " +
+            if (host.program_version == service::unreported_version &&
+                std::ranges::any_of(found.servers, [&](seen_server const& other) {
+                    return other.at.text == server.at.text && other.id != server.id;
+                }))
+                seen.refusal = host_name(host.id) + " runs a release of quorate that cannot be " +
                                "operated through a load balancer: list the hosts in --at";
         }
         for (auto const& [id, address] : conflicting_addresses(seen)) {
