@@ -88,10 +88,13 @@ inline damage destroy_hosts(operated_fleet& f, slot_set victims, slot_set ignore
     }
     auto const waiting =
         std::make_shared<slot_set>(slot_set::first(f.groups().size() + 1) - ignored);
+    // A group with a full member may reject writes, and still change its members.
     std::map<group_id, decision_rule> before;
-    for (auto& g : f.groups())
-        if (auto const* const c = g.oracle().committed_configuration())
-            before.emplace(g.id(), c->now);
+    auto const is_full = [&](member_id m) { return f.fates[m.id.value].is_full; };
+    for (auto& g : f.groups()) {
+        auto const* const c = g.oracle().committed_configuration();
+        if (c && std::ranges::any_of(c->now.voters, is_full)) before.emplace(g.id(), c->now);
+    }
     // Without victims, it asks which groups work now, so a write after a repair does not count.
     for (int rounds = victims.empty() ? 3 : 10; rounds != 0 && !waiting->empty(); --rounds) {
         try_writes(f, waiting);
