@@ -16,7 +16,6 @@
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <string>
-#include <utility>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -41,6 +40,7 @@ struct shared_reservations {
     std::atomic<std::uint64_t> reserved{0};
     std::atomic<std::uint64_t> copies{0};
     std::atomic<std::uint64_t> released{0};
+    std::atomic<std::uint64_t> snapshot_room{0};
 };
 
 /// Decides when to measure the free space of a disk, what the result means
@@ -79,7 +79,6 @@ public:
         snapshot_bytes_ = snapshot_bytes;
         copies_before_ = copies();
         released_before_ = released();
-        new_need_before_ = new_need_;
     }
     /// Call between `begin` and `end`. `free_space()` may block; if it throws, the space is
     /// unknown.
@@ -99,11 +98,11 @@ public:
         auto const before = status_.level;
         status_ = {};
         measured_ = released_before_;
-        new_need_ -= std::exchange(new_need_before_, 0);
         capacity_ = found_ ? found_->capacity : 0;
         if (found_) {
             reserve_ = std::min(reserve_max_, found_->capacity / 4);
             snapshot_bytes_ = std::min(snapshot_bytes_, snapshot_bytes);
+            measured_room_ = snapshot_bytes_;
             // Temporary copies occupy the room that is kept for them.
             auto const snapshots = excess(snapshot_bytes_, std::max(copies_before_, copies()));
             status_ = {level_of(found_->available, snapshots), found_->available,
@@ -146,11 +145,15 @@ public:
     }
     /// Whether the disk would be low if these bytes and all reserved ones were written.
     bool would_be_low(std::uint64_t bytes) const {
-        return headroom() <
-               static_cast<std::int64_t>(bytes + reserved() + unmeasured() + new_need_);
+        auto const growth =
+            excess(shared_ ? shared_->snapshot_room.load() : snapshot_room_, measured_room_);
+        return headroom() < static_cast<std::int64_t>(bytes + reserved() + unmeasured() + growth);
     }
-    /// The next measurement may keep so many more bytes free for snapshots.
-    void expect_need(std::uint64_t bytes) { new_need_ += bytes; }
+    /// The `snapshot_bytes` that the next measurement is likely to get.
+    void expect_snapshots(std::uint64_t bytes) {
+        if (shared_) shared_->snapshot_room = bytes;
+        snapshot_room_ = bytes;
+    }
     /// Whether the reserve covers many copies of this size.
     bool is_small(std::uint64_t bytes) const { return bytes < std::min(mebibyte, reserve_ / 16); }
     /// The most that another copy can write, whatever its estimate.
@@ -221,9 +224,9 @@ private:
     std::uint64_t copies_ = 0;
     std::uint64_t released_ = 0;  ///< all reserved bytes that were given up
     std::uint64_t measured_ = 0;  ///< the part of `released()` that `status_` includes
-    std::uint64_t new_need_ = 0;  ///< from `expect_need`, as far as `status_` may not include it
+    std::uint64_t snapshot_room_ = 0;
+    std::uint64_t measured_room_ = 0;  ///< the room for snapshots that `status_` includes
     // As of the last `begin`.
-    std::uint64_t new_need_before_ = 0;
     std::uint64_t copies_before_ = 0;
     std::uint64_t released_before_ = 0;
     std::uint64_t written_ = 0;

@@ -38,8 +38,8 @@ public:
     /// The replica's next snapshot will take about so many bytes. The reserve covers small ones.
     void expect_snapshot(group_id group, std::uint64_t bytes) {
         if (bytes < (1U << 20U)) return void(large_snapshots_.erase(group));
-        auto const before = std::exchange(large_snapshots_[group], bytes);
-        if (before < bytes) watch_.expect_need(bytes - before);
+        large_snapshots_[group] = bytes;
+        if (covered_ < bytes) update_largest();
     }
     std::uint64_t snapshot_bytes(group_id group) const {
         auto const at = large_snapshots_.find(group);
@@ -64,14 +64,17 @@ public:
 
 private:
     /// Each new snapshot replaces an old one, so only those that are written at once need room.
-    std::uint64_t snapshot_room() {
+    largest_snapshots update_largest() {
         largest_snapshots largest;
         for (auto const& each : large_snapshots_) largest.add(each.second);
         if (thread_.team) largest = thread_.team->combine(thread_.index, largest);
+        watch_.expect_snapshots(largest.sum());
+        return largest;
+    }
+    std::uint64_t snapshot_room() {
+        auto const largest = update_largest();
         covered_ = *std::ranges::min_element(largest.sizes);
-        std::uint64_t sum = 0;
-        for (auto const bytes : largest.sizes) sum += bytes;
-        return sum;
+        return largest.sum();
     }
 
     Files files_;

@@ -33,6 +33,11 @@ struct largest_snapshots {
         auto& least = *std::ranges::min_element(sizes);
         least = std::max(least, bytes);
     }
+    std::uint64_t sum() const {
+        std::uint64_t all = 0;
+        for (auto const bytes : sizes) all += bytes;
+        return all;
+    }
 };
 
 /// What counts against `groups_max` and `live_bytes_max`.
