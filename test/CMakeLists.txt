@@ -21,6 +21,7 @@ if(WIN32)  # these use calls of POSIX
         library/crash/allocations.cpp library/node/allocations.cpp library/raw/allocations.cpp)
     list(APPEND elsewhere unit/service/process/service_manager.cpp
         unit/service/process/log_line.cpp unit/service/process/flags_page.cpp)
+    list(APPEND elsewhere unit/service/process/reloader.cpp unit/service/process/watched_files.cpp)
     list(APPEND elsewhere unit/service/page/style.cpp)  # it would need the DLL of OpenSSL
 endif()
 if(NOT TARGET quorate_crypt)
