@@ -40,7 +40,8 @@ struct catalog_options {
     /// How long a host without replicas must be silent before it counts as gone. From `dead_after`
     /// to one year, or 0 for never.
     duration remove_after{};
-    /// Membership changes in flight, on all hosts together. From 1 to 1,024.
+    /// Membership changes in flight, on all hosts together. From 1 to 1,024. A new leader of the
+    /// catalog does not count those that its predecessor has begun.
     std::uint32_t moves_max = 32;
     /// The average rate at which moves copy data, on all hosts together. At least 1,024.
     std::uint64_t move_bytes_per_second = 128U << 20U;

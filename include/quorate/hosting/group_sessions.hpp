@@ -229,6 +229,11 @@ private:
     }
     void take(peer& p, introduction::answer const& a, session_context& c) {
         if (!p.question) return;
+        // The replica exists now, and a readmission cannot wait for a pause that has grown long.
+        if (!a.reply.refusal && p.needs_hello() && c.retry_min < p.pause) {
+            p.pause = {};
+            say_hello(p, c);
+        }
         answer(p.id, transports::to_peer(a.reply.identity.sender, *std::exchange(p.question, {})),
                transports::judge_reply(self(), group_.value, p.id, a.reply), c);
     }

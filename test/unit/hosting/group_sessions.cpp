@@ -179,6 +179,19 @@ BOOST_FIXTURE_TEST_CASE(a_question_that_its_link_has_lost_is_repeated, side) {
     BOOST_TEST(!sessions.knows(other));
 }
 
+BOOST_FIXTURE_TEST_CASE(a_replica_that_answers_after_a_long_absence_is_greeted_at_once, side) {
+    dial();
+    for (int i = 0; i < 10; ++i) {
+        links.advance(1min);
+        BOOST_TEST(step() == "hello 7 to 2;");
+        step(introduction{{7}, introduction::absent{}});
+    }
+    sessions.ask(other, "h2:1", c);
+    BOOST_TEST(step() == "question 7 to 2;");
+    BOOST_TEST(step(answer_of(replica_identity(2), 7)) == "hello 7 to 2;answer;");
+    BOOST_TEST(step(reply_of(replica_identity(2), 7)) == "peer;");
+}
+
 BOOST_FIXTURE_TEST_CASE(a_caller_that_the_node_does_not_know_leaves_nothing_behind, side) {
     auto caller = replica_identity(2);
     caller.cluster = {0xD, 0};
