@@ -129,6 +129,12 @@ inline void add_members(group_view const& g, group_share& out) {
         h.is_awaited = may_heal && (g.lacks(s) || !guide.is_committed || is_new);
         h.is_unfilled = has_quorum && ((s.votes && g.lacks(s)) || is_readmitted);
     }
+    // Until the last step of a change is committed, an election may still need the old voters.
+    for (auto const& r : g.replicas) {
+        if (guide.is_committed || !may_heal || r.cluster != g.uuid || !r.has_target) continue;
+        for (auto const& s : r.seats)
+            if (s.votes && g.lacks(s)) out.at(s.who.id).is_awaited = true;
+    }
     if (guide.has_target ||
         (guide.quorum.empty() && g.wanted_voters() <= group_view::voters_in(guide.seats)))
         return;

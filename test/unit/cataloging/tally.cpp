@@ -29,6 +29,19 @@ BOOST_AUTO_TEST_CASE(it_knows_which_hosts_and_zones_are_needed) {
     BOOST_TEST(sums.count(group_condition::degraded) + s.host(4).replicas + sums.zones["a"] == 0U);
 }
 
+// (rule: ready-after-the-admission)
+BOOST_AUTO_TEST_CASE(a_wiped_host_waits_until_its_removal_is_committed) {
+    scene s{"----", {1, 2, 3, 4}};
+    s.wipe(4);
+    s.on(2).has_target = true;
+    s.on(1).seats.pop_back();
+    s.on(1).configured = {{3}, {10}};
+    for (bool const is_committed : {false, true}) {
+        s.on(1).is_committed = is_committed;
+        BOOST_TEST(share_of(s.view(), {}).at({4}).is_awaited == !is_committed);
+    }
+}
+
 BOOST_AUTO_TEST_CASE(a_group_without_a_quorum_needs_all_replicas_that_may_be_left) {
     scene s{"abw"};
     s.host(1).health = host_health::dead;
