@@ -348,4 +348,10 @@ BOOST_AUTO_TEST_CASE(a_backup_just_after_a_move_makes_no_host_full) {
     BOOST_TEST(space_run<memory_state>{20034}.run(ignored) == "");
 }
 
+BOOST_AUTO_TEST_CASE(copies_count_while_their_replica_is_deleted_or_they_are_sent) {
+    std::map<std::string, std::uint64_t> ignored;
+    BOOST_TEST(space_run<database_state>{177}.run(ignored) == "");
+    BOOST_TEST(space_run<memory_state>{290}.run(ignored) == "");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

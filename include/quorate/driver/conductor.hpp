@@ -665,6 +665,8 @@ private:
         waiters_.end_all(not_running(pump_.bad()), pump_.raft());
         admin_.end();
         end_tick(not_running(pump_.bad()));
+        if constexpr (requires { disk_.store().leave_copies(std::uint64_t{}); })
+            disk_.store().leave_copies(snapshots_.temporary_bytes());
         snapshots_.end();
         network_.flush();  // the last answers
         network_.close();

@@ -48,6 +48,15 @@ public:
     /// The smallest of the snapshots for which the last measurement has kept room.
     std::uint64_t covered_snapshot() const { return covered_; }
 
+    /// The temporary snapshots of a stopped replica still occupy the room that is kept for them.
+    void keep_copies(group_id group, std::uint64_t bytes) {
+        watch_.set_copies(left_copies_[group], bytes);
+    }
+    /// Call it when the replica starts again, or its files are gone.
+    void forget_copies(group_id group) {
+        if (auto left = left_copies_.extract(group)) watch_.set_copies(left.mapped(), 0);
+    }
+
     /// False if no measurement is due. `written` counts all bytes that were given to the log.
     bool begin(instant now, std::uint64_t written) {
         written *= thread_.count;  // the other threads may write as much
@@ -82,6 +91,7 @@ private:
     driver::space_monitor watch_;
     thread_share thread_;
     std::map<group_id, std::uint64_t> large_snapshots_;
+    std::map<group_id, std::uint64_t> left_copies_;
     std::uint64_t covered_ = 0;
 };
 

@@ -107,7 +107,12 @@ public:
     void remove() {
         for (auto const& path : removing_) remove_tree(path);
     }
-    void end_removal() { removing_.clear(); }
+    /// Calls `removed(group_id)` for each directory.
+    template <class F>
+    void end_removal(F removed) {
+        for (std::string_view const path : std::exchange(removing_, {}))
+            removed(group_of_directory(path.substr(path.rfind('/') + 1)));
+    }
     bool is_removing() const { return !removing_.empty(); }
 
 private:

@@ -234,6 +234,7 @@ public:
     /// A durable machine commits a received state before the log has it, and a crash must not
     /// leave it without that snapshot (rule: durable-machines-use-files).
     typename group_snapshots::options snapshot_options(group_id group, bool is_durable = false) {
+        space_.forget_copies(group);
         auto const image = find(group);
         snapshot_stores::small_states::pointer saved{new snapshot_stores::small_states};
         if (image) image->saved = saved;
@@ -498,7 +499,7 @@ private:
         link_.unhold();
         if (which == lane::disk) return end_disk();
         if (which == measuring_lane) return end_measuring();
-        directories_.end_removal();
+        directories_.end_removal([this](group_id group) { space_.forget_copies(group); });
         schedule();
     }
     /// While space is short, the log keeps few obsolete records.

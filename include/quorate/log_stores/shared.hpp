@@ -110,6 +110,10 @@ public:
         if (std::exchange(expected_mebibytes_, mebibytes) != mebibytes)
             log_->space_.expect_snapshot(image_->group, bytes);
     }
+    /// The node stops, and leaves temporary snapshots of so many bytes on the disk.
+    void leave_copies(std::uint64_t bytes) {
+        if (bytes != 0) log_->space_.keep_copies(image_->group, bytes);
+    }
     /// The monitor of the disk that all groups share.
     auto& shared_space() { return log_->space_.watch(); }
 

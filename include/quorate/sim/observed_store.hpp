@@ -200,6 +200,11 @@ public:
     {
         inner_.expect_snapshot(bytes);
     }
+    void leave_copies(std::uint64_t bytes)
+        requires is_shared
+    {
+        inner_.leave_copies(bytes);
+    }
     auto& shared_space()
         requires is_shared
     {

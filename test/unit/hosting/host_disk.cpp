@@ -67,6 +67,15 @@ BOOST_AUTO_TEST_CASE(new_replicas_of_another_thread_need_room_for_four_snapshots
     BOOST_TEST(own.watch().would_be_low(3 * mib));
 }
 
+BOOST_AUTO_TEST_CASE(the_copies_of_stopped_replicas_count_until_they_are_gone) {
+    hosting::host_disk<half_empty> disk{{}, "d", 4 * mib};
+    disk.keep_copies({1}, 3 * mib);
+    disk.keep_copies({2}, 5 * mib);
+    BOOST_TEST(disk.watch().copies() == 8 * mib);
+    for (std::uint64_t const group : {1U, 1U, 3U}) disk.forget_copies({group});
+    BOOST_TEST(disk.watch().copies() == 5 * mib);
+}
+
 BOOST_AUTO_TEST_CASE(threads_count_their_disk_once) {
     hosting::thread_team team{2};
     hosting::host_disk<half_empty> first{{}, "d", 4 * mib, {0, 2, &team}};

@@ -229,6 +229,8 @@ public:
         if (schedule_.end_sending_pause(pump_.now()) || pump_.raft()->base().index < cut_to())
             leave_slowest();
     }
+    /// The bytes of the snapshots that will be deleted after use.
+    std::uint64_t temporary_bytes() const { return space_.copies(); }
     /// Of the snapshot that is being saved.
     std::uint64_t bytes_saved() const { return maker_ ? maker_->bytes_saved() : 0; }
     bool is_receiving() const { return receiver_.wanted().has_value(); }
@@ -709,7 +711,8 @@ private:
                                                     : std::max(copies, space_.copies()));
     }
     void count_replaced_snapshot() {
-        is_replacing_ = is_saving() || !receiver_.is_tidy(kept()) ||
+        bool const is_sent = receiver_.has_unremoved() && sender_ && !sender_->is_idle(pump_.now());
+        is_replacing_ = is_saving() || is_sent || !receiver_.is_tidy(kept()) ||
                         (early_.is_asked() && !schedule_.keeps_only_newest());
         auto copies = is_replacing_ ? state_bytes() : 0;
         if (is_saving() && !maker_->is_verifying()) copies = std::min(copies, bytes_saved());
