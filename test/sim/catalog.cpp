@@ -223,6 +223,11 @@ BOOST_AUTO_TEST_CASE(seeds_that_have_found_rare_bugs_pass) {
         BOOST_TEST(catalog_run{seed}.run() == "");
 }
 
+// A wiped host is readmitted after a long pause, and another is replaced while messages are lost.
+BOOST_AUTO_TEST_CASE(wiped_hosts_return_neither_too_late_nor_too_early) {
+    for (std::uint64_t const seed : {2000437U, 2000721U}) BOOST_TEST(catalog_run{seed}.run() == "");
+}
+
 BOOST_AUTO_TEST_CASE(leader_crashes_while_founding) {
     sweep({"founding", {.listed = 4}, [](checked_fleet&) {}});
 }

@@ -107,17 +107,22 @@ protected:
             is_spread = is_spread && !has_lone_zone(rule, plan.witnesses);
         });
         if (is_spread) spread_.insert(g.id());
-        g.write(n, 0, [this, &g, was_spread = spread_.contains(g.id())](error_code ec) {
-            if (ec || !was_spread || !spread_.contains(g.id())) return;
-            ++reached["writes found in two zones"];
-            auto const holders = holders_of_last_write(g);
-            for (char const zone : plan.zones)
-                if ((holders - hosts_in(zone)).empty())
-                    g.oracle().fail("O37: only one zone has an acknowledged write");
-        });
+        g.write(
+            n, 0,
+            [this, &g, was_spread = spread_.contains(g.id()), lost = disks_lost_](error_code ec) {
+                if (ec || !was_spread || lost != disks_lost_ || !spread_.contains(g.id())) return;
+                ++reached["writes found in two zones"];
+                auto const holders = holders_of_last_write(g);
+                for (char const zone : plan.zones)
+                    if ((holders - hosts_in(zone)).empty())
+                        g.oracle().fail("O37: only one zone has an acknowledged write");
+            });
     }
     /// Call it when a disk is lost, which may have the second copy of a write in flight.
-    void forget_copies() { spread_.clear(); }
+    void forget_copies() {
+        spread_.clear();
+        ++disks_lost_;
+    }
 
     slot_set hosts_in(char zone) const {
         slot_set all;
@@ -222,6 +227,7 @@ private:
     }
 
     std::set<group_id> spread_;  ///< each of their writes must be in two zones
+    std::uint64_t disks_lost_ = 0;
 };
 
 }  // namespace quorate_test::cataloged

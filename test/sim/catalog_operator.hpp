@@ -185,6 +185,7 @@ public:
         for (auto const id : gone_hosts(gone)) fates[id.value].was_gone = true;
         auto const call = [=, this, before = catalogs.size()](std::size_t n, handler const& done) {
             if (before < catalogs.size()) return done({});
+            forget_intent(from);  // other requests may have ended meanwhile
             ++catalogs_allowed;
             ++unanswered_rebuilds;
             for (auto& [id, w] : numbers)
