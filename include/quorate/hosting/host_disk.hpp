@@ -39,7 +39,7 @@ public:
     void expect_snapshot(group_id group, std::uint64_t bytes) {
         if (bytes < (1U << 20U)) return void(large_snapshots_.erase(group));
         large_snapshots_[group] = bytes;
-        if (covered_ < bytes) update_largest();
+        if (watch_.capacity() != 0 && covered_ < bytes) update_largest();
     }
     std::uint64_t snapshot_bytes(group_id group) const {
         auto const at = large_snapshots_.find(group);
@@ -52,7 +52,7 @@ public:
     void keep_copies(group_id group, std::uint64_t bytes) {
         watch_.set_copies(left_copies_[group], bytes);
     }
-    /// Call it when the replica starts again, or its files are gone.
+    /// Call it when their files are gone, or will not be deleted.
     void forget_copies(group_id group) {
         if (auto left = left_copies_.extract(group)) watch_.set_copies(left.mapped(), 0);
     }

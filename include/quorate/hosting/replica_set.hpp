@@ -577,6 +577,7 @@ private:
             r.intent.must_drop = true;
         tell_catalog(group);
         auto const fate = fate_of(last, r.intent);
+        if (fate != replica_fate::drop) host_.log->forget_copies(group);
         auto const why =
             last.failure ? last.failure : failure{errc::not_running, "the node was stopped"};
         this->end_destruction(

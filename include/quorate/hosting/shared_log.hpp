@@ -234,7 +234,6 @@ public:
     /// A durable machine commits a received state before the log has it, and a crash must not
     /// leave it without that snapshot (rule: durable-machines-use-files).
     typename group_snapshots::options snapshot_options(group_id group, bool is_durable = false) {
-        space_.forget_copies(group);
         auto const image = find(group);
         snapshot_stores::small_states::pointer saved{new snapshot_stores::small_states};
         if (image) image->saved = saved;
@@ -244,6 +243,8 @@ public:
                 is_durable ? 0 : settings_.small_state_bytes_max};
     }
 
+    /// A replica has stopped, and its files stay.
+    void forget_copies(group_id group) { space_.forget_copies(group); }
     std::uint64_t covered_snapshot() const { return space_.covered_snapshot(); }
     /// Measures the disk if that is due. Call it regularly: an idle log has no rounds.
     void check_space(instant now) {

@@ -59,9 +59,11 @@ BOOST_AUTO_TEST_CASE(new_replicas_of_another_thread_need_room_for_four_snapshots
     hosting::thread_team team{2};
     hosting::host_disk<half_empty> own{{}, "d", 4 * mib, {0, 2, &team}};
     hosting::host_disk<half_empty> other{{}, "d", 4 * mib, {1, 2, &team}};
-    BOOST_REQUIRE(own.begin({}, 0));
-    own.measure();
-    own.end();
+    for (auto* const disk : {&own, &other}) {
+        BOOST_REQUIRE(disk->begin({}, 0));
+        disk->measure();
+        disk->end();
+    }
     for (std::uint64_t g = 1; g <= 9; ++g) other.expect_snapshot({g}, 10 * mib);
     BOOST_TEST(!own.watch().would_be_low(2 * mib));
     BOOST_TEST(own.watch().would_be_low(3 * mib));
