@@ -35,10 +35,12 @@ public:
     /// It also began with this log, which is applied anew first. No caller gets a snapshot until
     /// then: it would lack what he had written before. A log of two intervals lacks one. Otherwise
     /// a node might be restarted ever anew before one is due: what is applied a second time counts
-    /// without its marks.
-    void found_log(std::uint64_t bytes, log_index last) {
+    /// without its marks. A durable machine does not apply the entries up to `held` again, so they
+    /// would never count.
+    void found_log(std::uint64_t bytes, log_index last, log_index held = {}) {
         replays_to_ = last;
         is_long_ = 2 * interval() <= bytes;
+        if (is_long_ && newest_.at.index < held) hurry();
     }
     /// The machine has applied the log up to `at`, and the log ends there: a new leader may have
     /// cut what was found.

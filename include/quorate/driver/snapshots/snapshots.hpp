@@ -119,7 +119,7 @@ public:
     std::pair<snapshot_id, log_index> begin(recovered_log const& log) {
         auto const& [newest, older] = shelf_.restored();
         schedule_.begin(newest, older);
-        schedule_.found_log(log.bytes, log.last);
+        schedule_.found_log(log.bytes, log.last, shelf_.held());
         // Who needs what was cut off gets a snapshot, so there must be one.
         if (!database_ && log.base.index && !newest.at.index) schedule_.hurry();
         if (!database_ && shelf_.has_found_damage()) schedule_.ask();

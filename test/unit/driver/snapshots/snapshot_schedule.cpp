@@ -51,6 +51,16 @@ BOOST_AUTO_TEST_CASE(a_large_state_is_saved_less_often) {
     BOOST_TEST(!s.is_due(0, {}));
 }
 
+BOOST_AUTO_TEST_CASE(a_durable_machine_needs_no_leader_to_compact_a_long_log) {
+    snapshot_schedule s{100};
+    s.begin(of(5, 100), {});
+    s.found_log(199, {9}, {8});
+    s.found_log(200, {9}, {5});
+    BOOST_TEST(!s.is_due(0, {}));
+    s.found_log(200, {9}, {8});
+    BOOST_TEST(s.is_due(0, {}));
+}
+
 BOOST_AUTO_TEST_CASE(a_lost_snapshot_is_replaced_before_the_found_log_is_applied) {
     snapshot_schedule s{100};
     s.begin(of(5), of(1));
