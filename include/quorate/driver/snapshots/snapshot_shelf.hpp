@@ -101,6 +101,7 @@ public:
                 if (found.is_damaged && machine.traits().linking) return shared_damage(found.note);
                 std::erase_if(usable, is_beyond);
                 start_->held_payload_bytes = machine.payload_bytes();
+                if (auto f = verify_next_base(usable, machine, progress, log)) return f;
                 return go_on(own.at.index, usable);
             }
             auto const all = store_.list();
@@ -363,6 +364,24 @@ private:
                     "backup"};
         start_->interrupted = id;
         start_->interrupted_head = from.head();
+        return {};
+    }
+    /// The log will be compacted up to the second newest snapshot, and a crash may have interrupted
+    /// its check. Leaves out each one that is damaged (rule: damaged-snapshot-is-replaced).
+    [[gnu::cold]] failure verify_next_base(std::vector<snapshot_id>& usable,
+                                           hosted_machine const& machine, work_progress& progress,
+                                           recovered_log& log) {
+        while (1 < usable.size() && log.base.index < usable.end()[-2].at.index) {
+            auto const next = usable.end() - 2;
+            progress.of += next->digest.bytes;
+            auto bad = verify(*next, progress, true);
+            if (!bad || bad.code == errc::store_shortage || progress.must_end) return bad;
+            if (bad.code == errc::store_corrupt && machine.traits().linking)
+                return shared_damage(bad.text);
+            add(log.note, bad.text);
+            start_->has_found_damage = true;
+            usable.erase(next);
+        }
         return {};
     }
     /// The machine has its state already.
