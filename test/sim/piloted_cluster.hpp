@@ -295,7 +295,7 @@ private:
             // A readmitted store is like a server that returns. In an exposed cluster it may get
             // the only copy of a write, which is no reason to keep it out.
             bool const returns = before.find(m.id) && !before.find(m);
-            if (works) h.present.push_back(m);
+            if (works && !may_seem_full(m.id.value)) h.present.push_back(m);
             if (returns || has_just_changed(leader, m.id.value)) h.changed.push_back(m);
             else if (works) h.working.push_back(m);
         }

@@ -116,7 +116,9 @@ public:
             if (!s.is_leader()) continue;
             write(n);
             c_.node(n).async_membership([this](quorate::error_code ec, auto const& report) {
-                if (!ec && report.committed) membership_ = report.configuration;
+                if (ec || !report.committed) return;
+                membership_ = report.configuration;
+                configured_at_ = report.at.index;
             });
         }
     }
@@ -125,7 +127,8 @@ public:
         if (!membership_ || p_.leader() == 0) return "there is no leader";
         if (written_at_ + stable_after < p_.now()) return "no write succeeds";
         auto const report = c_.status(p_.leader()).autopilot;
-        if (membership_->target || report->next || report->servers.empty())
+        if (membership_->target || report->next || report->servers.empty() ||
+            c_.status(p_.leader()).configured_at != configured_at_)
             return "the membership still changes";
         for (auto const& s : report->servers)
             if (s.health != quorate::server_health::working || s.since < stable_after)
@@ -184,6 +187,7 @@ private:
     std::optional<backup> backup_;
     quorate::cluster_id serving_;
     std::optional<configuration> membership_;     ///< the last that a leader reported as committed
+    quorate::log_index configured_at_;            ///< of that membership
     std::map<std::uint64_t, sim::place> places_;  ///< that clients know, by their counts
     std::uint64_t writes_ = 0;
     instant written_at_{};

@@ -196,6 +196,8 @@ public:
     bool has_just_changed(std::size_t from, std::size_t n) {
         return now() < std::max(views_[from][n].since, measured_at_[n]) + detection;
     }
+    /// Whether node n may still reject writes, although its disk has room again.
+    bool may_seem_full(std::size_t n) { return now() < measured_at_[n]; }
     void update_views() {
         for (std::size_t n = 1; n <= servers.nodes; ++n) {
             auto const store = c.oracle().identity(n);
