@@ -180,6 +180,17 @@ BOOST_FIXTURE_TEST_CASE(a_state_ahead_of_the_log_shows_that_the_log_has_lost_ent
     }
 }
 
+// (rule: damaged-snapshot-is-replaced)
+BOOST_FIXTURE_TEST_CASE(a_durable_machine_keeps_a_snapshot_that_is_intact, shelf_scene) {
+    for (std::uint64_t const index : {10U, 20U, 30U}) keep(index);
+    durable_numbers current;
+    current.at.at = {{1}, {90}};
+    machine = driver::hosted_machine::host(current);
+    store.unreadable = {errc::store_corrupt, "chunk 0 is damaged"};
+    BOOST_TEST(!restore());
+    BOOST_TEST((whole() == numbers{10, 30}));
+}
+
 BOOST_FIXTURE_TEST_CASE(who_is_told_to_stop_loads_no_further_chunk, shelf_scene) {
     keep(20, 100);
     keep(30, 100);
