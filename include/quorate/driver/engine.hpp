@@ -197,7 +197,7 @@ private:
     bool is_batch_due_ = false;  ///< no batch has begun since the last `schedule`
     replica<Policies> replica_;
     alarm<typename Policies::clock::template timer<strand_type>> alarm_;
-    signal_type signal_;
+    [[no_unique_address]] signal_type signal_;
     boost::intrusive_ptr<job_memory> job_memory_[lane_count];  ///< made when a lane is first used
     boost::intrusive_ptr<job_memory> apply_memory_;            ///< for `on_applied`
 };

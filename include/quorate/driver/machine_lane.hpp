@@ -10,7 +10,6 @@
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/on_demand.hpp>
-#include <quorate/core/release.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/machine/machine.hpp>
@@ -40,7 +39,7 @@ public:
     void start_at(log_index base) { applied_ = base; }
     void restart_at(log_index at) {
         applied_ = at;
-        retained_.clear();
+        retained_.reset();
         retained_bytes_ = 0;
     }
     log_index applied() const { return applied_; }
@@ -49,7 +48,8 @@ public:
     void advance(log_index upto, std::uint64_t bytes) {
         assert(applied_ <= upto);
         applied_ = upto;
-        if (bytes != 0) retained_.push_back({applied_, bytes}), retained_bytes_ += bytes;
+        if (bytes != 0)
+            retained_.get_or_make().push_back({applied_, bytes}), retained_bytes_ += bytes;
     }
 
     /// The index up to which the store may drop entries from memory; none if nothing new can be
@@ -59,16 +59,17 @@ public:
     /// the processor's cache.
     log_index releasable(log_index unneeded = {}) {
         log_index upto;
-        while (!retained_.empty() &&
-               (retained_bytes_ > retain_bytes_max_ ||
-                (retained_bytes_ > reserve_bytes && retained_.front().last <= unneeded))) {
-            upto = retained_.front().last;
-            retained_bytes_ -= retained_.front().bytes;
-            retained_.pop_front();
+        while (retained_bytes_ > retain_bytes_max_ ||
+               (retained_bytes_ > reserve_bytes && retained_->front().last <= unneeded)) {
+            upto = retained_->front().last;
+            retained_bytes_ -= retained_->front().bytes;
+            retained_->pop_front();
         }
         return upto;
     }
-    void release_memory() { core::release_if_empty(retained_); }
+    void release_memory() {
+        if (retained_bytes_ == 0) retained_.reset();
+    }
 
 private:
     /// Kept even if it is unneeded: this node may become the leader of a follower that lacks it.
@@ -81,7 +82,7 @@ private:
 
     log_index applied_;
     std::uint64_t retain_bytes_max_;
-    core::ring<slice> retained_;  ///< applied and still in memory, oldest first
+    core::on_demand<core::ring<slice>> retained_;  ///< applied and still in memory, oldest first
     std::uint64_t retained_bytes_ = 0;
 };
 

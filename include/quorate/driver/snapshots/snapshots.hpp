@@ -438,7 +438,7 @@ private:
     bool is_comparable() const { return machine_.traits().is_comparable() && !database_; }
     /// Equal logs must give equal states (rule: states-are-compared).
     void compare(node_id who, messages::state_report const& what) {
-        auto const text = states_.add(who, what);
+        auto const text = states_.get_or_make().add(who, what);
         if (text.empty()) return;
         ++differences_;
         says_.tell(events::states_differ{what.at, text});
@@ -891,11 +891,11 @@ private:
     core::on_demand<snapshot_lender<Policies>> lender_;
     core::on_demand<in_place_load> load_;
     snapshot_waiters callers_;
-    std::vector<parcel> chunks_;          ///< of this batch
-    std::optional<instant> rests_since_;  ///< the machine, at a point
-    messages::state_report saved_;        ///< of the newest snapshot that was made here
-    state_comparison states_;             ///< while this node leads
-    core::on_demand<failure> failure_;    ///< see snapshot_status
+    std::vector<parcel> chunks_;                ///< of this batch
+    std::optional<instant> rests_since_;        ///< the machine, at a point
+    messages::state_report saved_;              ///< of the newest snapshot that was made here
+    core::on_demand<state_comparison> states_;  ///< while this node leads
+    core::on_demand<failure> failure_;          ///< see snapshot_status
     instant next_try_;
     std::uint64_t differences_ = 0;
     bool is_stopped_ = false;
