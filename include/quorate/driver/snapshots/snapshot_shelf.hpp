@@ -100,9 +100,8 @@ public:
             if (held.holds(own.at)) {
                 if (found.is_damaged && machine.traits().linking) return shared_damage(found.note);
                 std::erase_if(usable, is_beyond);
-                start_->held_payload_bytes = machine.payload_bytes();
                 if (auto f = verify_next_base(usable, machine, progress, log)) return f;
-                return go_on(own.at.index, usable);
+                return go_on(own.at.index, machine.payload_bytes(), usable);
             }
             auto const all = store_.list();
             auto const received = std::ranges::find(all, own.at, &snapshot_id::at);
@@ -385,8 +384,9 @@ private:
         return {};
     }
     /// The machine has its state already.
-    failure go_on(log_index at, std::vector<snapshot_id> const& usable) {
+    failure go_on(log_index at, std::uint64_t bytes, std::vector<snapshot_id> const& usable) {
         start_->held = at;
+        start_->held_payload_bytes = bytes;
         if (!usable.empty()) start_->restored.newest = usable.back();
         if (1 < usable.size()) start_->restored.older = usable[usable.size() - 2];
         remove_before(start_->restored);
