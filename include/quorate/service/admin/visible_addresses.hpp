@@ -19,7 +19,8 @@ void hide_unreachable_addresses(Peer& peer, std::string const& own_address, bool
     auto const host_of = [](std::string const& address) {
         return address.substr(0, address.rfind(':'));
     };
-    bool const is_here = is_loopback(peer.address) || host_of(peer.address) == host_of(own_address);
+    auto const newest = peer.address.substr(0, peer.address.find(','));  // a link may have several
+    bool const is_here = is_loopback(newest) || host_of(newest) == host_of(own_address);
     for (auto* const address : {&peer.client_address, &peer.admin_address})
         if (!is_dialable(*address) || (is_loopback(*address) && !(is_local_client && is_here)))
             address->clear();

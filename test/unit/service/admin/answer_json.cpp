@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(a_loopback_address_is_named_only_to_a_client_on_that_host) 
     auto const seen = [](bool is_local_client) {
         cluster_view v{.asked = {1}};
         v.members = {{.id = {1}, .address = "a:1", .admin_address = "127.0.0.1:11"},
-                     {.id = {2}, .address = "a:2", .admin_address = "localhost:12"},
+                     {.id = {2}, .address = "a:2,b:2", .admin_address = "localhost:12"},
                      {.id = {3}, .address = "b:1", .admin_address = "[::1]:13"},
                      {.id = {4}, .address = "b:2", .admin_address = "b:14"},
                      {.id = {5}, .address = "b:3", .admin_address = "<b>:15"}};
