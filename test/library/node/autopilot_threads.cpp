@@ -12,6 +12,7 @@
 #include <quorate/threaded_node.hpp>
 #include <support/lone_node.hpp>
 #include <support/temporary_directory.hpp>
+#include <tuple>
 #include <vector>
 #include "three_nodes.hpp"
 
@@ -27,7 +28,7 @@ BOOST_AUTO_TEST_CASE(a_server_joins_while_another_thread_watches_and_destroys_au
     asio::thread_pool disk{2};
     std::optional<threaded> first{quorate_test::lone_node_options(first_directory.path(), disk)};
     quorate::autopilot leader{*first, {.stable_after = 100ms}};
-    leader.async_start({{{1}, "127.0.0.1:0"}}, asio::use_future).share().get();
+    std::ignore = leader.async_start({{{1}, "127.0.0.1:0"}}, asio::use_future).share().get();
 
     std::vector<quorate::first_member> const members{{{1}, first->local_address()}};
     auto options = quorate_test::lone_node_options(directory.path(), disk);
@@ -38,7 +39,7 @@ BOOST_AUTO_TEST_CASE(a_server_joins_while_another_thread_watches_and_destroys_au
         // doc/autopilot.md quotes these lines.
         quorate::autopilot pilot{node, {.stable_after = 500ms, .zone = "east"}};
         auto const started = pilot.async_start(members, asio::use_future).share();
-        started.get();  // throws if the options, the list or the data directory are invalid
+        std::ignore = started.get();  // throws if the options, list or data directory are invalid
 
         auto const deadline = std::chrono::steady_clock::now() + 60s;
         while (admitted.wait_for(1ms) != std::future_status::ready) {

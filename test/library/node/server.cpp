@@ -23,6 +23,7 @@
 #include <support/served_leases.hpp>
 #include <support/served_machine.hpp>
 #include <support/stream_caller.hpp>
+#include <tuple>
 #include <vector>
 #include "three_nodes.hpp"
 
@@ -456,7 +457,7 @@ BOOST_AUTO_TEST_CASE(requests_are_counted_by_route_and_outcome) {
 
 // (rule: deadlines-wake-watches)
 BOOST_FIXTURE_TEST_CASE(a_deadline_ends_a_watch_of_its_key, timed_service) {
-    client.async_propose(leases::grant{7, hour_ms}, use_future).get();
+    std::ignore = client.async_propose(leases::grant{7, hour_ms}, use_future).get();
     auto watch = client.async_watch(leases::is_held{7}, true, 20s, use_future);
     BOOST_REQUIRE(eventually([&] { return has_metric("watches 1"); }));
     BOOST_TEST(client.async_propose(leases::renew{7, 300}, use_future).get());
@@ -471,7 +472,7 @@ BOOST_FIXTURE_TEST_CASE(a_stamp_has_no_route_and_no_client_can_send_one, timed_s
         auto const text = ask(address, "GET", path);
         BOOST_TEST((text.has("commands/renew") && !text.has("with_time")), path);
     }
-    client.async_propose(leases::grant{7, hour_ms}, use_future).get();
+    std::ignore = client.async_propose(leases::grant{7, hour_ms}, use_future).get();
     leases::command const stamp = quorate::with_time{quorate::cluster_time{2h}};
     BOOST_CHECK(error_of(client.async_propose(stamp, use_future)) == errc::command_refused);
     stream_caller c{address, "", "", frame(0, hello_of(interface_of<leases>))};
@@ -523,7 +524,7 @@ BOOST_AUTO_TEST_CASE(urgent_commands_pass_a_server_that_rejects_other_writes) {
                         o.machine = machine.get_executor();
                         o.proposals_max = 4;
                     }};
-    s.client.async_propose(leases::grant{7, s.hour_ms}, use_future).get();
+    std::ignore = s.client.async_propose(leases::grant{7, s.hour_ms}, use_future).get();
     auto const opened = s.post("sessions", "").body;
     auto const begin = opened.find(R"("session":")") + 11;
     auto const in_session = "Quorate-Number: 1\r\nQuorate-Session: " +
