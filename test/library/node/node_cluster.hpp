@@ -355,7 +355,10 @@ public:
     }
     void destroy(std::uint64_t id) { nodes_[id - 1].reset(); }
     bool has(std::uint64_t id) const { return nodes_[id - 1].has_value(); }
-    void wipe(std::uint64_t id) { disks_[id - 1] = std::make_unique<test_disk>(); }
+    void wipe(std::uint64_t id) {
+        settle();  // a destroyed node still has to close its store
+        disks_[id - 1] = std::make_unique<test_disk>();
+    }
 
     std::vector<quorate::first_member> list() const {
         std::vector<quorate::first_member> out;
