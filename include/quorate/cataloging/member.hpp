@@ -270,8 +270,8 @@ private:
         auto const own =
             known == bound_.hosts.end() || known->second.empty() ? address() : known->second;
         membership::era const era{c.uuid, host_.catalog->maker.traits->commands.level};
-        if (first.store && !formats::functions().encode_first({{{self, first.store}, own}}, {}, era,
-                                                              first.payload))
+        std::vector<membership::member> const members{{{self, first.store}, own}};
+        if (first.store && !formats::functions().encode_first(members, {}, era, first.payload))
             static_cast<void>(agent_.seed(first));
     }
 
