@@ -9,6 +9,7 @@ import http.client
 import itertools
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 from collections.abc import Sequence
@@ -44,7 +45,7 @@ class Engine:
                 run("mount", "--bind", "-o", "ro", system, self.root / system.name)
         run("mount", "-t", "tmpfs", "programs", self.root / "usr/local/bin")
         for program in programs:
-            pathlib.Path(shutil.copy(program, self.root / "usr/local/bin")).chmod(0o755)
+            self.install_program(program)
         run("mount", "-t", "proc", "proc", self.root / "proc")
         for device in "dev/null", "dev/urandom":
             (self.root / device).touch()
@@ -54,6 +55,16 @@ class Engine:
         run("mount", "-t", "tmpfs", "names", "/run")  # for the names of `ip netns`
         run("ip", "-batch", "-", lines="link add switch address 02:00:00:00:00:01 type bridge\n"
             "address add 10.83.0.1/24 dev switch\nlink set switch up\n")
+
+    def install_program(self, program: str) -> None:
+        """Also copies its libraries that are outside the system's folders."""
+        pathlib.Path(shutil.copy(program, self.root / "usr/local/bin")).chmod(0o755)
+        listing = subprocess.run(["ldd", program], capture_output=True, text=True, check=False)
+        for library in re.findall(r"=> /(.*) \(0x", listing.stdout):
+            copy = self.root / library
+            if not copy.exists():
+                copy.parent.mkdir(parents=True, exist_ok=True)
+                shutil.copyfile(f"/{library}", copy)
 
     def install(self, path: str, text: str) -> None:
         """A file that all containers see."""
