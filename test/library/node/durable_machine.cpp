@@ -251,7 +251,6 @@ BOOST_AUTO_TEST_CASE(a_state_beside_another_log_is_refused_by_name) {
     BOOST_REQUIRE(c.start());
     c.write(1);
     c.destroy(1);
-    c.settle();
     c.wipe(1);
     c.open(1);
     c[1].async_join([&](error_code ec, quorate::start_report r) {

@@ -540,7 +540,6 @@ BOOST_AUTO_TEST_CASE(a_survivor_goes_on_alone_in_a_cluster_of_its_own) {
     BOOST_TEST(c.look(3).members.size() == 1U);
 
     c.destroy(2);
-    c.settle();
     c.wipe(2);
     c.make(2);
     c[2].async_join([](error_code, start_report) {});

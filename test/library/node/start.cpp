@@ -318,7 +318,6 @@ BOOST_AUTO_TEST_CASE(a_wiped_joiner_waits_to_be_admitted_and_says_so) {
     BOOST_REQUIRE(c.start());
     auto const wiped = c.follower() == 1 ? 2U : c.follower();
     c.destroy(wiped);
-    c.settle();
     c.wipe(wiped);
     c.make(wiped);
     c[wiped].async_join([](error_code, start_report) {});
@@ -336,7 +335,6 @@ BOOST_AUTO_TEST_CASE(a_wiped_node_cannot_bootstrap_again) {
     BOOST_REQUIRE(c.start());
     auto const before = c[2].status().cluster;
     c.destroy(1);
-    c.settle();
     c.wipe(1);
     c.make(1);
     c[1].async_bootstrap(c.list(), c.everyone(), [](error_code, start_report) {});

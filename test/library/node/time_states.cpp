@@ -158,7 +158,6 @@ BOOST_AUTO_TEST_CASE(a_restored_cluster_continues_from_the_time_of_its_backup) {
     c.run_for(30s);
     BOOST_TEST(c.state().ended.size() == 1U);
     c.destroy(1);
-    c.settle();
     c.wipe(1);
 
     backups::file backup{{}, path};
