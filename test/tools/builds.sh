@@ -52,7 +52,7 @@ configure() { # configure BUILD
     newest) # the libraries of this system do not fit that compiler
         options=("${debug[@]}" "-DCMAKE_CXX_COMPILER=$newest/bin/g++" "-DBOOST_ROOT=$newest"
             "-DCMAKE_PREFIX_PATH=$newest" "-DCMAKE_BUILD_RPATH=$newest/lib"
-            -DCMAKE_DISABLE_FIND_PACKAGE_{SQLite3,Boost}"=ON" -DQUORATE_{ROCKSDB,JEMALLOC}"=OFF") ;;
+            -DCMAKE_DISABLE_FIND_PACKAGE_Boost=ON -DQUORATE_{ROCKSDB,JEMALLOC}"=OFF") ;;
     esac
     # ccache cannot cache a file that uses the base.
     if [[ ${options[*]} != *PRECOMPILE* ]] && command -v ccache >/dev/null; then

@@ -329,7 +329,8 @@ run_embedding() { # 30: each group of compiler flags separately, with both compi
 
 install_newest() { # install_newest [OPTION]: 77 if they cannot be had
     [ -x "$newest/bin/g++" ] || micromamba create --yes --quiet --prefix "$newest" "$@" \
-        --override-channels -c conda-forge gxx libboost-headers openssl libxcrypt || return 77
+        --override-channels -c conda-forge gxx libboost-headers openssl libxcrypt libsqlite ||
+        return 77
 }
 run_newest() { # 90: all tests with the newest g++, Boost and OpenSSL of conda-forge
     check install_newest || return
