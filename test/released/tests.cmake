@@ -22,6 +22,7 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
         set_tests_properties(released_data released_data_large PROPERTIES RESOURCE_LOCK ports)
     endif()
     quorate_check(released_version 60 "${here}/released/version")
+    quorate_check(released_names 120 "${here}/released/programs" --check)
 
     quorate_check(released_comparison 60 "${here}/released/surface/facts_test.py")
     quorate_check(released_surface 600 "${here}/released/surface/check.py" <stock> <stock_tls>
