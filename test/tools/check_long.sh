@@ -62,7 +62,7 @@ run_install_bare() { # 30: every method on a bare Debian; needs root
     check packages_install ways && check test/install/run --bare
 }
 run_install_programs() { # 30: the single header, the tools, a service, other compilers
-    check packages_install ways sqlite stores &&
+    check packages_install ways sqlite stores grpc notes &&
         check side_by_side compiling test/install/run --examples --tools -- \
             compiling test/install/run --compilers --serve
 }
