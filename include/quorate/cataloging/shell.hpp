@@ -294,11 +294,11 @@ private:
             c.what.bytes.empty() || (c.what.bytes == encode_value(s.cluster) && s.leader != from);
         bool const serves = is_wanted && s.state == run_state::running && !s.witness &&
                             !s.removed && !s.members.empty();
-        out_.messages.emplace_back(from, answer{c.id,
-                                                verb::locate,
-                                                {.changed = s.leader && !s.joining ? 1U : 0U,
-                                                 .backup = c.what.bytes,
-                                                 .host = serves ? self() : node_id{}}});
+        reply located;  // with designated initializers, g++ 12 warns at -O3
+        located.changed = s.leader && !s.joining ? 1U : 0U;
+        located.backup = c.what.bytes;
+        located.host = serves ? self() : node_id{};
+        out_.messages.emplace_back(from, answer{c.id, verb::locate, std::move(located)});
     }
     void on(node_id from, answer& a) {
         auto const id = a.id;
@@ -568,8 +568,12 @@ private:
     }
     void await_survey() {
         auto const s = status();
-        if (founding_->uuid && s.uuid == founding_->uuid && catalog_phase::surveying < s.phase)
-            return finish(founding_->id, {.changed = founding_->groups, .status = s});
+        if (founding_->uuid && s.uuid == founding_->uuid && catalog_phase::surveying < s.phase) {
+            reply created;
+            created.changed = founding_->groups;
+            created.status = s;
+            return finish(founding_->id, std::move(created));
+        }
         if (now() < founding_->give_up) return;
         finish(founding_->id,
                {founding_->uuid ? failure{errc::outcome_unknown,
