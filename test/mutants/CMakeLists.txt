@@ -98,6 +98,7 @@ set(catalog unit/cataloging/backup.cpp unit/cataloging/creation.cpp unit/catalog
 set(raw library/raw/identity.cpp library/raw/requests.cpp library/raw/storage.cpp)
 with_bugs_by_group(noticing autopilot catalog nodes parts raw simulated sockets)
 target_sources(noticing PRIVATE "${tests}/support/boost_json.cpp" "${tests}/support/preloaded.cpp")
+target_include_directories(noticing PRIVATE "${PROJECT_SOURCE_DIR}/example")
 target_link_libraries(noticing PRIVATE ${CMAKE_DL_LIBS})
 
 # What finds bugs by itself, and tests that it does.
