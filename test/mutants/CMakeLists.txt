@@ -87,7 +87,7 @@ set(parts library/crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/
     unit/transports/route.cpp
     unit/hosting/links.cpp unit/hosting/wake_budget.cpp unit/timing/contact_clock.cpp
     unit/timing/machine_clock.cpp unit/timing/stamp_schedule.cpp unit/timing/time_estimate.cpp
-    unit/timing/timekeeper.cpp
+    unit/timing/timekeeper.cpp unit/hosting/group_sessions.cpp unit/hosting/replica_fate.cpp
     unit/codecs/field_filter.cpp unit/driver/machine/applier.cpp unit/machines/adapted.cpp
     unit/machines/staged_folder.cpp unit/testing/machine_forms.cpp)
 set(autopilot unit/driver/automatic_start.cpp unit/piloting/decision.cpp unit/piloting/monitor.cpp

@@ -251,9 +251,20 @@ BOOST_AUTO_TEST_CASE(an_importer_crashes_at_every_step) {
                stored::in_files>(phase::import);
 }
 
+BOOST_AUTO_TEST_CASE(every_member_gets_the_imported_data) {
+    crash_run<stored::in_memory> r{setting{1}};
+    r.run(phase::import, sim::disk_faults::never, sim::crash::process);
+    BOOST_TEST(!r.c.failed(), r.c.oracle().violation());
+}
+
 BOOST_AUTO_TEST_CASE(a_joiner_crashes_at_every_step) {
-    sweep_each<stored::in_memory, stored::database, stored::in_place, stored::durable_in_place,
-               stored::in_files>(phase::first_load);
+    sweep_each<stored::in_memory, stored::database, stored::durable_in_place, stored::in_files>(
+        phase::first_load);
+}
+
+// A case of its own, because a mutant's killer must be quick without optimization.
+BOOST_AUTO_TEST_CASE(a_joiner_without_a_position_crashes_at_every_step) {
+    sweep_each<stored::in_place>(phase::first_load);
 }
 
 // (rule: loads-in-place-restart)

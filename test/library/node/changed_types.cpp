@@ -152,6 +152,7 @@ BOOST_AUTO_TEST_CASE(a_record_is_due_until_it_has_been_written) {
     BOOST_TEST(record.extend_to(1));
     fs::remove_all(directory.path() + "/command_types.new");
     BOOST_TEST(!record.write());
+    BOOST_TEST(fs::exists(directory.path() + "/command_types"));
     BOOST_TEST(!record.extend_to(1));
 }
 

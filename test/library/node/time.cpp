@@ -107,7 +107,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_installs_a_snapshot_leads_with_its_time) {
     c.isolate(away);
     c.run_for(20s);
     for (int i = 0; i != 2; ++i) {
-        c.propose(grant{7, 1h});
+        c.time();  // with a deadline, the leader would send a new stamp after the snapshot
         c.take_snapshot(c.leader());
     }
     c.reconnect(away);

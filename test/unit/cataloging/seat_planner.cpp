@@ -82,6 +82,16 @@ BOOST_AUTO_TEST_CASE(only_an_exact_number_removes_voters) {
     BOOST_TEST(scene("aabc", {1}).planned() == (ids{1, 3, 4}));
 }
 
+// Each write would still be in two zones, but the loss of zone a would stop the group.
+BOOST_AUTO_TEST_CASE(a_drain_does_not_put_half_of_the_voters_into_one_zone) {
+    scene s{"abcda", {1, 2, 3, 4}};
+    s.record({group_state::live, base, 4});
+    s.host(4).record.state = host_state::draining;
+    BOOST_TEST((s.next().kind == step_kind::obstacle));
+    s.host(5).record.zone = "e";
+    BOOST_TEST(s.planned() == (ids{1, 2, 3, 5}));
+}
+
 // (rule: autopilot-never-worsens)
 BOOST_AUTO_TEST_CASE(no_move_gives_up_the_survival_of_a_zone) {
     for (auto const* const zones : {"abca", "baab"}) {

@@ -351,4 +351,39 @@ BOOST_AUTO_TEST_CASE(an_initializer_does_not_raise_the_release_of_an_empty_resul
         (encode_value(machine.apply(open_session{1}, {{1, 1}, {}})).front() == std::byte{1}));
 }
 
+namespace {
+
+struct recording_store {
+    static constexpr bool loads_in_place = true;
+    using command = std::uint32_t;
+    using result = std::uint32_t;
+
+    mutable std::string calls;
+    machine_position at;
+
+    result apply(command c) { return c; }
+    void save(writer& /*out*/) const {}
+    void load(reader& /*in*/) { calls += "load;"; }
+    machine_position position() const { return at; }
+    void commit(machine_position const& to) {
+        at = to;
+        calls += to.at.index ? "position;" : "no position;";
+    }
+    std::uint64_t sync_commits() const {
+        calls += "sync;";
+        return 0;
+    }
+};
+
+}  // namespace
+
+// (rule: loads-in-place-restart)
+BOOST_AUTO_TEST_CASE(a_store_has_no_position_until_its_load_is_synced) {
+    adapted<recording_store> store;
+    reader in{bytes_view{}};
+    store.load(in);
+    store.commit({{1, 1}, {{2}, {9}}});
+    BOOST_TEST(store.machine().calls == "no position;sync;load;no position;sync;position;sync;");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
