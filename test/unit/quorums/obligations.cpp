@@ -75,7 +75,7 @@ static_assert(!lawful<distinct_terms>(counts{4, 2, 2}));
 // An empty system passes every intersection test.
 static_assert(!lawful<distinct_terms>(majority{}));
 // What proven() refuses is in test/compile/must_not_compile.
-constexpr auto fixed = proven<sequential_terms>(majority::of(1, 2, 3));
+constexpr auto fixed = quorate::proven<quorate::sequential_terms>(quorate::majority::of(1, 2, 3));
 static_assert(fixed == majority::of(1, 2, 3));
 static_assert(lawful<distinct_terms>(flexible::of({.commit = 3, .elect = 2}, 1, 2, 3, 4)));
 
