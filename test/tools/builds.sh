@@ -47,6 +47,7 @@ configure() { # configure BUILD
     clang-node-asan) options=("${clang[@]}" "$asan") ;;
     clang-node-tsan) options=("${clang[@]}" -DQUORATE_SANITIZE=thread) ;;
     mutants) options=("${clang[@]}" -DQUORATE_MUTANTS=ON) ;;
+    bench) options=(-DCMAKE_BUILD_TYPE=Release) ;; # shared with test/bench/run
     demo | gcc-release) options=(--preset "${1#gcc-}") ;;
     gcc) options=("${debug[@]}" -DQUORATE_PRECOMPILE=ON "$servers/gcc-release/bin" "$gcc") ;;
     newest) # the libraries of this system do not fit that compiler

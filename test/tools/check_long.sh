@@ -9,6 +9,7 @@
 
 demo=build/demo/bin
 clang=build/clang/bin
+bench=build/bench/bin
 clang_stages=(quick rest rest_long)
 all_stages=("${clang_stages[@]}" optimized optimized_long)
 
@@ -365,23 +366,22 @@ run_arm64() { # 40: builds programs for Linux on arm64, and runs them under qemu
 # === raw_speed: the speed of raw_node
 
 run_raw_speed() { # 10: the aim of twice the rate of etcd/raft and raft-rs; needs Go and Cargo
-    check packages_install protoc && built gcc-release bench_raw_node &&
-        check test/bench/raw_node.py build/gcc-release/bin/bench_raw_node
+    check packages_install protoc && built bench bench_raw_node &&
+        check test/bench/raw_node.py $bench/bench_raw_node
 }
 
 # === bench: speed
 
 run_bench() { # 55: the benchmarks build, and those of services meet their targets
     install_optional peers
-    built gcc bench
-    check packages_install notes && built demo notes && check test/bench/importing.py $demo
-    local etcd=$PWD/build/bench/etcd
+    check packages_install notes && built bench bench notes stock locks shard_server quoratectl ||
+        return
+    check test/bench/importing.py $bench
+    check test/bench/deadlines.py $bench
+    local etcd=$PWD/build/bench/etcd script
     etcd_install "$etcd" || { skip etcd "its build needs Go 1.21 or later" && etcd=; }
-    built demo bench_deadlines && check test/bench/deadlines.py $demo
-    built demo stock bench_keyed_stock &&
-        check test/bench/watches.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
-    built demo locks && check test/bench/lock_services.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
-    built demo stock shard_server quoratectl &&
-        check test/bench/long_links.py $demo ${etcd:+--etcd "$etcd/bin/etcd"}
-    built demo stock bench_cow_stock bench_service && check test/bench/large.py $demo
+    for script in watches lock_services long_links; do
+        check test/bench/$script.py $bench ${etcd:+--etcd "$etcd/bin/etcd"}
+    done
+    check test/bench/large.py $bench
 }
