@@ -86,6 +86,8 @@ enum class order : char { write, hold_heap, free_heap, start_load, stop_load };
     std::thread{[&] { context.run(); }}.detach();
     started.get();
     node.async_wait(quorate::until::leader_known, asio::use_future).get();
+    // A read waits until the log is replayed. Otherwise the next pause would include that replay.
+    node.async_read([](quorate_test::counter const&) {}, asio::use_future).get();
     // Each completion starts the next write, until one fails or its load is stopped.
     std::atomic<unsigned> current_load{0};
     std::function<void(unsigned)> keep_writing = [&](unsigned load) {
