@@ -32,6 +32,7 @@ WRITES_IN_FLIGHT = 256
 LOAD_SECONDS = 10
 OFFERED = 90_000  # writes a second, several times what two cores can serve
 RECOVERY_SECONDS = 15
+ELECTION_SECONDS_MAX = 30
 REPLICA_KIB_MAX = 12
 QUIESCE_SECONDS = 25  # dragonboat stops the heartbeats of a group that was idle for 20 s
 
@@ -94,16 +95,26 @@ def resident_kib(hosts: Sequence[Host]) -> float:
     return statistics.mean(host.resident_bytes() for host in hosts) / 1024
 
 
-def wait_for_leaders(hosts: Sequence[Host], groups: int) -> None:
-    until("leaders",
+def wait_for_leaders(hosts: Sequence[Host], groups: int, patience: float = PATIENCE) -> None:
+    until(f"all groups of {hosts[0].binary} have leaders",
           lambda: total(hosts, "groups") == len(hosts) * groups
-          and total(hosts, "leading") == groups and total(hosts, "leaderless") == 0, PATIENCE,
+          and total(hosts, "leading") == groups and total(hosts, "leaderless") == 0, patience,
           pause=0.05)
 
 
 def kill_all(hosts: Sequence[Host]) -> None:
     for host in hosts:
         host.kill()
+
+
+def election_seconds(library: Library, wait: Callable[[float], object]) -> float:
+    """How long `wait(patience)` takes, or infinity if it fails. On two slow cores, the elections of
+    dragonboat can use all CPU time and never end."""
+    try:
+        return seconds_of(lambda: wait(ELECTION_SECONDS_MAX))
+    except AssertionError as failure:
+        print(f"  {library.name}: {failure}", flush=True)
+        return float("inf")
 
 
 def sockets(hosts: Sequence[Host]) -> set[str]:
@@ -401,11 +412,14 @@ class Bench(Parts):
             created = seconds_of(lambda: library.create(hosts, COMPARED))
             kill_all(hosts)
             reopened = seconds_of(lambda: start_all(hosts))
-            reopened += seconds_of(lambda: wait_for_leaders(hosts, COMPARED))
+            reopened += election_seconds(library, lambda s: wait_for_leaders(hosts, COMPARED, s))
+        with self.empty_hosts(library) as hosts:
+            library.create(hosts, COMPARED)
             self.settle_and_load(library, hosts, COMPARED)
             leading = each(hosts, "leading")
             hosts.pop(leading.index(max(leading))).kill()
-            failover = seconds_of(lambda: hosts[0].call("write_all"))
+            hosts[0].tell("write_all")
+            failover = election_seconds(library, hosts[0].answer)
         with self.empty_hosts(library) as hosts:
             library.create(hosts, 1)
             one = self.settle_and_load(library, hosts, 1)

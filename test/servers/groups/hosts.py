@@ -40,10 +40,10 @@ class Host(Server):
         with contextlib.suppress(BrokenPipeError):  # `answer` reports it
             print(*words, file=self.process.stdin, flush=True)
 
-    def answer(self) -> Json:
+    def answer(self, patience: float = PATIENCE) -> Json:
         assert self.process.stdout
-        if not select.select([self.process.stdout], [], [], PATIENCE)[0]:
-            raise AssertionError(f"host {self.id} has not answered for {PATIENCE} s")
+        if not select.select([self.process.stdout], [], [], patience)[0]:
+            raise AssertionError(f"host {self.id} has not answered for {patience} s")
         line = self.process.stdout.readline()
         if not line:
             raise AssertionError(f"host {self.id} has exited with {self.process.wait()}")
