@@ -107,16 +107,6 @@ def kill_all(hosts: Sequence[Host]) -> None:
         host.kill()
 
 
-def election_seconds(library: Library, wait: Callable[[float], object]) -> float:
-    """How long `wait(patience)` takes, or infinity if it fails. On two slow cores, the elections of
-    dragonboat can use all CPU time and never end."""
-    try:
-        return seconds_of(lambda: wait(ELECTION_SECONDS_MAX))
-    except AssertionError as failure:
-        print(f"  {library.name}: {failure}", flush=True)
-        return float("inf")
-
-
 def sockets(hosts: Sequence[Host]) -> set[str]:
     return {name for host in hosts for name in host.descriptors() if name.startswith("socket:")}
 
@@ -407,19 +397,32 @@ class Bench(Parts):
                         library is not self.quorate, "no write fails")
         return got
 
+    def election_seconds(self, library: Library, hosts: list[Host],
+                         wait: Callable[[float], object]) -> float:
+        """How long `wait(patience)` takes. On two slow cores, the elections of dragonboat can use
+        all CPU time and never end; the result is then infinite."""
+        try:
+            return seconds_of(lambda: wait(ELECTION_SECONDS_MAX))
+        except AssertionError as failure:
+            if library is self.quorate or any(host.process.poll() is not None for host in hosts):
+                raise
+            self.report(f"{library.name}: {failure}")
+            return float("inf")
+
     def busy_turn(self, library: Library) -> dict[Figure, float]:
         with self.empty_hosts(library) as hosts:
             created = seconds_of(lambda: library.create(hosts, COMPARED))
             kill_all(hosts)
             reopened = seconds_of(lambda: start_all(hosts))
-            reopened += election_seconds(library, lambda s: wait_for_leaders(hosts, COMPARED, s))
+            reopened += self.election_seconds(
+                library, hosts, lambda patience: wait_for_leaders(hosts, COMPARED, patience))
         with self.empty_hosts(library) as hosts:
             library.create(hosts, COMPARED)
             self.settle_and_load(library, hosts, COMPARED)
             leading = each(hosts, "leading")
             hosts.pop(leading.index(max(leading))).kill()
             hosts[0].tell("write_all")
-            failover = election_seconds(library, hosts[0].answer)
+            failover = self.election_seconds(library, hosts, hosts[0].answer)
         with self.empty_hosts(library) as hosts:
             library.create(hosts, 1)
             one = self.settle_and_load(library, hosts, 1)
