@@ -374,8 +374,7 @@ run_raw_speed() { # 10: the aim of twice the rate of etcd/raft and raft-rs; need
 
 run_bench() { # 55: the benchmarks build, and those of services meet their targets
     install_optional peers
-    check packages_install notes && built bench bench notes stock locks shard_server quoratectl ||
-        return
+    built bench bench stock locks shard_server quoratectl || return
     check test/bench/deadlines.py $bench
     local etcd=$PWD/build/bench/etcd script
     etcd_install "$etcd" || { skip etcd "its build needs Go 1.21 or later" && etcd=; }
@@ -383,5 +382,6 @@ run_bench() { # 55: the benchmarks build, and those of services meet their targe
         check test/bench/$script.py $bench ${etcd:+--etcd "$etcd/bin/etcd"}
     done
     check test/bench/large.py $bench
-    check test/bench/importing.py $bench # last, because deleting its 12 GiB stalls later syncs
+    # The import is last, because deleting its 12 GiB stalls later syncs.
+    check packages_install notes && built bench notes && check test/bench/importing.py $bench
 }
