@@ -98,8 +98,9 @@ run_simulation() { # 110: twenty times as many seeds, all different from those o
 }
 
 scopes() { QUORATE_LONG=1 "${@:2}" $demo/exhaustive "--run_test=$1"; } # scopes FILTER [WORD...]
-rivals='exhaustive_changes/of_two_changes*'                            # half of the time
-run_exhaustive() { # 50: all interleavings within larger bounds
+# This one test takes about half of the time.
+rivals=exhaustive_changes/of_two_changes_that_must_not_both_succeed_one_does_not_with_distinct_terms
+run_exhaustive() { # 110: all interleavings within larger bounds
     built demo exhaustive && check side_by_side scopes "$rivals" -- scopes "!$rivals"
 }
 
