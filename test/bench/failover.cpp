@@ -16,6 +16,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <boost/asio/use_future.hpp>
+#include <boost/system/system_error.hpp>
 #include <charconv>
 #include <chrono>
 #include <csignal>
@@ -65,6 +66,20 @@ struct report {
 /// What the parent tells a node to do. Only a write is answered.
 enum class order : char { write, hold_heap, free_heap, start_load, stop_load };
 
+/// A read completes only after the log is replayed. It is repeated if an election interrupts it.
+void wait_for_replay(quorate::node<quorate_test::counter>& node) {
+    for (unsigned attempt = 0;; ++attempt) {
+        try {
+            return node.async_read([](quorate_test::counter const&) {}, asio::use_future).get();
+        } catch (boost::system::system_error const& error) {
+            auto const pause = quorate::pause_before_retry(
+                error.code(), quorate::repeatable::counts_once, attempt);
+            if (!pause) throw;
+            std::this_thread::sleep_for(*pause);
+        }
+    }
+}
+
 /// Runs a node, which obeys the orders that it reads from `parent`. An exception must not
 /// reach the code of the parent, from which this process was forked.
 [[noreturn]] void run_node(settings const& s, std::vector<quorate::first_member> const& members,
@@ -86,8 +101,7 @@ enum class order : char { write, hold_heap, free_heap, start_load, stop_load };
     std::thread{[&] { context.run(); }}.detach();
     started.get();
     node.async_wait(quorate::until::leader_known, asio::use_future).get();
-    // A read waits until the log is replayed. Otherwise the next pause would include that replay.
-    node.async_read([](quorate_test::counter const&) {}, asio::use_future).get();
+    wait_for_replay(node);  // otherwise the next pause would include the replay
     // Each completion starts the next write, until one fails or its load is stopped.
     std::atomic<unsigned> current_load{0};
     std::function<void(unsigned)> keep_writing = [&](unsigned load) {
