@@ -35,6 +35,7 @@ using steady = std::chrono::steady_clock;
 struct sink {
     using command = std::array<std::uint8_t, 256>;
     using result = void;
+    static constexpr bool loads_in_place = false;
     void apply(command const&) {}
     void save(quorate::writer&) const {}
     void load(quorate::reader&) {}
