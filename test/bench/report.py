@@ -29,6 +29,10 @@ CLIENTS = {  # in the README: quorate's subject, and the peers with their names 
     "In the leader": (DURABLE, {PEER: "cowsql/raft"}),
     "Remote": ("stream", {"aeron": "Aeron Cluster", "etcd-grpc": "etcd"}),
 }
+TABLES = (  # in doc/speed.md: the subjects of each table, with their headings
+    {DURABLE: "Writes/s on disk", PEER: "cowsql/raft writes/s on disk"},
+    {MEMORY: "Writes/s in memory", "reads at the leader": "Reads/s at the leader"},
+)
 LINES = {  # in the picture: name there, colour, dashes
     "reads at the leader": ("reads", "#2ca02c", ""),
     MEMORY: ("writes, in memory", "#ff7f0e", ""),
@@ -77,14 +81,13 @@ def short_table(points):
     return "\n".join(rows)
 
 
-def table(points):
-    rows = ["| In flight | Writes/s on disk | p50 / p99 | cowsql/raft writes/s on disk "
-            "| p50 / p99 | Writes/s in memory | p50 / p99 | Reads/s at the leader | p50 / p99 |",
-            "|--:|--:|--:|--:|--:|--:|--:|--:|--:|"]
+def table(points: dict[str, dict[int, dict]], headings: dict[str, str]) -> str:
+    """Two columns for each subject in `headings`: its rate, and its latency."""
+    rows = ["| In flight |" + "".join(f" {name} | p50 / p99 |" for name in headings.values()),
+            "|--:|" + "--:|--:|" * len(headings)]
     for width in sorted(points[DURABLE]):
         rows.append(f"| {width} | " + " | ".join(
-            cells(points, what, width)
-            for what in (DURABLE, PEER, MEMORY, "reads at the leader")) + " |")
+            cells(points, what, width) for what in headings) + " |")
     return "\n".join(rows)
 
 
@@ -131,7 +134,7 @@ def picture(points):
 
 def write_throughput(points: dict[str, dict[int, dict]]) -> None:
     (ROOT / PICTURE).write_text(picture(points))
-    tables = {"doc/speed.md": table(points)}
+    tables = {"doc/speed.md": "\n\n".join(table(points, headings) for headings in TABLES)}
     if "aeron" in points:
         tables["README.md"] = short_table(points)
     for name, rows in tables.items():
