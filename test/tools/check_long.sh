@@ -274,7 +274,7 @@ run_upgrade() { # 30: rolling upgrades from the released servers, under load
         check test/servers/locks/run --only queue_is_fair build/released/d70280c1/bin/locks \
             $clang/locks_elect build/clang/test/libpreloaded.so
 }
-run_released() { # 60: the released examples, demos and tutorials with the current headers
+run_released() { # 80: the released examples, demos and tutorials with the current headers
     install_for_all_stages
     check test/released/programs
     local release others=(stock2 stock_tls live_counter locks{,_elect} quorate_witness quorum_lab)
