@@ -184,12 +184,22 @@ BOOST_AUTO_TEST_CASE(many_clients_with_large_values_are_slowed_down_and_all_serv
     std::vector<std::thread> senders;
     for (auto& c : clients)
         senders.emplace_back([&] {
-            auto const r = c.send_raw(request) ? c.receive() : std::nullopt;
-            if (r && r->text == "OK") ++written;
+            if (!c.send_raw(request)) return;
+            // The last client waits for all others, so a timeout is a failure only if no client
+            // was served during it.
+            for (;;) {
+                std::size_t const before = written;
+                auto const r = c.receive();
+                if (r && r->text == "OK") ++written;
+                if (r || c.why() != kv_client::trouble::silence || written == before) return;
+            }
         });
     for (auto& s : senders) s.join();
     BOOST_TEST(written == clients.size());
-    BOOST_TEST(std::ranges::all_of(clients, [](auto& c) { return c.call({"PING"}).has_value(); }));
+    BOOST_TEST(std::ranges::all_of(clients, [](auto& c) {
+        auto const r = c.call({"PING"});
+        return r && r->text == "PONG";
+    }));
 }
 
 // Z82. Forty clients send 17 KB each, which ask for 740 MB together, and read nothing.
