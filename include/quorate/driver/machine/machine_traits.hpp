@@ -139,6 +139,8 @@ struct machine_traits {
     std::uint32_t level_known() const {
         return commands.level | (state ? levels::with_state_types : 0U);
     }
+    /// The version of a snapshot at that level.
+    std::uint32_t newest_version() const { return snapshot_version(usable(level_known())); }
     /// What may be used in a cluster of this level.
     std::uint32_t usable(std::uint32_t level) const {
         return usable_level(level, level_at_first, commands.level);

@@ -10,6 +10,7 @@
 #include <quorate/codecs/printable.hpp>
 #include <quorate/codecs/type_rows.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/snapshots/state_digest.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
@@ -42,10 +43,11 @@ inline bool records_state_types(machine_traits const& machine, std::uint32_t lev
 /// Fails with wrong_policies if this state would misread the snapshot.
 [[gnu::cold]] inline failure check_state_types(codecs::outline const& state,
                                                snapshot_head const& head) {
-    if (head.state_types.empty()) return {};
+    auto const types = description_of(head).types;
+    if (types.empty()) return {};
     auto const own = codecs::rows_of(state, machines::release_in(head.version));
-    if (std::ranges::equal(codecs::encode_rows(own).view(), head.state_types.view())) return {};
-    auto const stored = codecs::decode_rows(head.state_types.view());
+    if (std::ranges::equal(codecs::encode_rows(own).view(), types)) return {};
+    auto const stored = codecs::decode_rows(types);
     auto const change =
         stored.empty() ? "the record of its types is invalid" : codecs::find_change(stored, own);
     if (change.empty()) return {};

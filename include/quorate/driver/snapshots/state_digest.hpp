@@ -1,0 +1,77 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DRIVER_SNAPSHOTS_STATE_DIGEST_HPP
+#define QUORATE_DRIVER_SNAPSHOTS_STATE_DIGEST_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <quorate/codecs/reader.hpp>
+#include <quorate/codecs/writer.hpp>
+#include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <quorate/snapshot_store.hpp>
+#include <string>
+
+/// Keeps a machine's `state_digest` with its snapshot (rule: loads-match-the-digest). It is a last
+/// row of `snapshot_head::state_types` without a name or a type, which 0.3.0 ignores. Pure.
+namespace quorate::inline v1::driver {
+
+inline void write_digest_row(writer& out, std::uint64_t digest) {
+    writer place;
+    place.u64(0x7473'6567'6964'FFFF);  // no type has a part there
+    place.u64(digest);
+    out.text({reinterpret_cast<char const*>(place.view().data()), place.size()});
+    out.text({});
+    out.text({});
+}
+
+/// The two parts of `snapshot_head::state_types`. `types` points into the head.
+struct state_description {
+    bytes_view types;
+    std::optional<std::uint64_t> digest;
+};
+[[gnu::cold]] inline state_description description_of(snapshot_head const& head) {
+    auto const all = head.state_types.view();
+    writer row;
+    write_digest_row(row, 0);
+    if (all.size() < row.size()) return {all, {}};
+    auto const last = all.last(row.size());
+    auto const place = reader{last}.text();
+    if (place.size() != 16) return {all, {}};
+    auto const digest = reader{{reinterpret_cast<std::byte const*>(place.data()) + 8, 8}}.u64();
+    writer expected;
+    write_digest_row(expected, digest);
+    if (!std::ranges::equal(last, expected.view())) return {all, {}};
+    return {all.first(all.size() - last.size()), digest};
+}
+
+/// Whether a snapshot has this program's newest version and release. Any other may lack parts of
+/// the state, or come from a program that computes its digest differently.
+inline bool is_digest_comparable(machine_traits const& machine, snapshot_head const& head) {
+    return machine.has_digest && head.version == machine.newest_version();
+}
+
+/// Adds the digest of the state that is about to be saved, if it can be compared later.
+[[gnu::cold]] inline void record_digest(machine_traits const& machine, std::uint64_t digest,
+                                        snapshot_head& head) {
+    auto const types = description_of(head).types;
+    // 0.3.0 would take the row alone for the types of a state that is saved automatically.
+    if (!is_digest_comparable(machine, head) || (machine.state && types.empty())) return;
+    writer all;
+    all.bytes(types);
+    write_digest_row(all, digest);
+    if (all.size() <= snapshot_head::state_types_max)
+        head.state_types = shared_bytes::copy_of(all.view());
+}
+
+/// The digest that this program must have after it has loaded the snapshot, if that is known.
+inline std::optional<std::uint64_t> expected_digest(machine_traits const& machine,
+                                                    snapshot_head const& head) {
+    return is_digest_comparable(machine, head) ? description_of(head).digest : std::nullopt;
+}
+
+}  // namespace quorate::inline v1::driver
+
+#endif
