@@ -162,6 +162,13 @@ struct failed {
 struct machine_warning : notice {
     node_id id;  ///< this node or host
 };
+/// The node runs, but needs an operator's attention, or no longer does. For example, its disk or
+/// its state machine has stalled, or a snapshot could not be saved. The same text also comes as a
+/// `notice`.
+struct needs_attention {
+    node_id id;  ///< this node or host
+    std::string_view text;
+};
 /// A bound was hit: so many writes and reads were rejected with queue_full since the last batch.
 struct overloaded {
     std::uint64_t rejected = 0;
@@ -179,7 +186,7 @@ inline constexpr bool hears_any =
     hears_one_of<O, state_changed, opening, waiting, office_changed, configuration_changed,
                  change_ended, peer_met, peer_lost, peer_refused, disk_used, direct_write_ended,
                  work_stalled, snapshot_made, snapshot_installed, states_differ, applied, notice,
-                 machine_warning, overloaded, failed, exposure_changed>;
+                 machine_warning, overloaded, failed, exposure_changed, needs_attention>;
 
 /// Tells the observer, if it wants to hear of this.
 template <class O, class Event>
@@ -189,6 +196,7 @@ void notify(O& o, Event const& e) noexcept {
                   "observer: on must take its event as const&; otherwise it would never be called");
     if constexpr (heard_by<O, Event>) o.on(e);
     if constexpr (std::is_same_v<Event, failed>) notify(o, notice{e.text, severity::error});
+    if constexpr (std::is_same_v<Event, needs_attention>) notify(o, notice{e.text});
 }
 
 }  // namespace quorate::inline v1::events

@@ -206,6 +206,11 @@ public:
         tell(events::notice{text});
         board_.set(&node_status::text, std::move(text));
     }
+    /// A notice that the default observer prints.
+    void warn(std::string text) {
+        tell(events::needs_attention{board_.now().id, text});
+        board_.set(&node_status::text, std::move(text));
+    }
 
     /// When to tell of a start that takes long. Without an observer that hears it no timer is set.
     static instant opening_due(instant now) {
@@ -289,7 +294,7 @@ private:
                           : "the disk and the state machine are making progress again";
         tell(events::work_stalled{now});
         board_.set(&node_status::stalled, now);
-        notice(text);
+        warn(text);
     }
 
     void tell_exposure(bool exposed, bool leads) {

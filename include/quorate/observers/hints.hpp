@@ -21,9 +21,10 @@ struct to_stderr {
 
 /// Writes to stderr that a node has waited for others for five seconds, and for whom; that the
 /// members have different states; that a state machine may lose its settings, or that its snapshot
-/// has paused writes; and that a replica stops because of an error. Nothing else. It is the
-/// default: a program that names no observer would stand still without a word if an address is
-/// mistyped or a member was not started. `none` is silent, and `log` says more.
+/// has paused writes; that work has stalled, or a save has failed; and that a replica stops because
+/// of an error. Nothing else. It is the default: a program that names no observer would stand still
+/// without a word if an address is mistyped or a member was not started. `none` is silent, and
+/// `log` says more.
 struct hints {
     /// An observer that calls `log.write(std::string_view, events::severity)` instead of writing to
     /// stderr. The calls are on the node's strand, and must not throw. `log` must outlive the node.
@@ -42,6 +43,7 @@ struct hints {
 
     void on(events::waiting const& e) const { put(e.id, {e.text}); }
     void on(events::machine_warning const& e) const { put(e.id, e); }
+    void on(events::needs_attention const& e) const { put(e.id, {e.text}); }
     void on(events::states_differ const& e) const { put({}, {e.text}); }
     void on(events::failed const& e) const { put(e.id, {e.text, events::severity::error}); }
 

@@ -88,6 +88,8 @@ public:
                               " with a snapshot of node ", e.from.value}));
     }
     void on(events::disk_used const& e) {
+        // A node loads its snapshot within that call, so the time says little about the disk.
+        if (!is_host_ && e.call == "open") return;
         if (e.took >= slow_disk_call)
             write_counted("disk", codecs::concat({"the disk took ", ms(e.took), " ms for one ",
                                                   e.call, "; if this recurs, check the disk"}));

@@ -65,6 +65,7 @@ std::vector<std::string> observer_suite(O o) {
     tell("applied", events::applied{{9}, duration{}});
     tell("notice", events::notice{"opened"});
     tell("machine_warning", events::machine_warning{{"the state machine has no fresh()"}, {1}});
+    tell("needs_attention", events::needs_attention{{1}, "no snapshot was made"});
     tell("failed", events::failed{{1}, full.text});
     tell("work_stalled", events::work_stalled{{true, false}});
     tell("exposure_changed", events::exposure_changed{true});

@@ -15,6 +15,7 @@ BOOST_AUTO_TEST_CASE(a_node_without_an_observer_of_yours_says_only_that_it_waits
     BOOST_TEST((std::is_same_v<observer, observers::hints>));
     BOOST_TEST((events::heard_by<observer, events::waiting>));
     BOOST_TEST((events::heard_by<observer, events::machine_warning>));
+    BOOST_TEST((events::heard_by<observer, events::needs_attention>));
     BOOST_TEST((!events::heard_by<observer, events::notice>));
     BOOST_TEST((!events::heard_by<observer, events::office_changed>));
     BOOST_TEST((!events::heard_by<observer, events::disk_used>));

@@ -38,6 +38,7 @@ BOOST_AUTO_TEST_CASE(it_writes_what_an_operator_wants_to_know) {
     log.on(events::office_changed{role::leader, {3}, {1}, {}});
     log.on(events::office_changed{role::follower, {4}, {2}, {}});
     log.on(events::office_changed{role::follower, {4}, {}, events::leader_loss::silent});
+    log.on(events::disk_used{"open", 9s});
     log.on(events::disk_used{"sync", 499ms});
     log.on(events::disk_used{"sync", 1500ms});
     BOOST_TEST(all == R"(node 1: leader in term 3
