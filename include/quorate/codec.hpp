@@ -136,6 +136,21 @@ void read_whole(reader& in, std::uint8_t release, T& value) {
     }
 }
 
+/// Whether the bytes of a new reader, which must not come in pieces, are exactly one whole value.
+/// If they are not, tries the encoding that quorate 0.3 gave the library's structs.
+template <class T>
+bool read_all(reader& in, T& value) {
+    [[maybe_unused]] auto const bytes = in.rest();
+    codecs::read_whole(in, in.u8(), value);
+    if constexpr (growing<T>)
+        if (!in.done() && field_access::skipped_field_of_0_3(in)) {
+            in = reader{bytes};
+            field_access::filter(in).has_fields_of_0_3 = true;
+            codecs::read_whole(in, in.u8(), value);
+        }
+    return in.done();
+}
+
 }  // namespace quorate::inline v1::codecs
 
 namespace quorate::inline v1 {
@@ -158,8 +173,7 @@ std::vector<std::byte> encode_value(T const& value) {
 template <class T>
 bool decode_value(bytes_view bytes, T& value) {
     reader in{bytes};
-    codecs::read_whole(in, in.u8(), value);
-    return in.done();
+    return codecs::read_all(in, value);
 }
 template <class T>
 std::optional<T> decode_value(bytes_view bytes) {

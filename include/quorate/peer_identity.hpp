@@ -5,7 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <quorate/since.hpp>
+#include <quorate/codecs/added_fields.hpp>
 #include <quorate/types.hpp>
 #include <string>
 
@@ -44,12 +44,12 @@ struct peer_identity {
     std::string first_members{};  ///< of the cluster that it bootstraps; empty if it does not
     /// The highest level that it knows (membership_report::level); 0: it is of protocol version 2.
     std::uint32_t level_most = 0;
-    announced_addresses announced{};      ///< empty before protocol version 4
-    bool knows_witnesses = true;          ///< false before protocol version 5
-    since<2, std::string> affiliation{};  ///< see `local_identity`
+    announced_addresses announced{};                  ///< empty before protocol version 4
+    bool knows_witnesses = true;                      ///< false before protocol version 5
+    codecs::field_of_0_3<std::string> affiliation{};  ///< see `local_identity`
     /// It sends a chunk of a snapshot again if its transport refuses it, so many may be asked for
     /// at once. False before protocol version 6.
-    since<2, bool> retries_chunks{};
+    codecs::field_of_0_3<bool> retries_chunks{};
 };
 
 }  // namespace quorate::inline v1

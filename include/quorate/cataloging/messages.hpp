@@ -252,6 +252,16 @@ using host_message =
 /// Set in the number of a poll or the ID of a call, if the sender reads `since` fields.
 inline constexpr std::uint64_t extended_mark = std::uint64_t{1} << 63U;
 
+/// As `encode_value` for this release of the hosts' protocol, whose release 2 has each
+/// `codecs::field_of_0_3`.
+template <class T>
+byte_string encode_for_hosts(T const& value, std::uint8_t release = codecs::all_releases) {
+    writer out;
+    codecs::field_access::filter(out).has_fields_of_0_3 = true;
+    codecs::write_whole(out, value, release);
+    return {out.view().begin(), out.view().end()};
+}
+
 /// Leaves out the `since` fields unless the receiver is known to read them. An older host would
 /// ignore the whole message.
 inline byte_string encode_message(host_message const& m) {
@@ -259,9 +269,12 @@ inline byte_string encode_message(host_message const& m) {
     if (auto const* const p = std::get_if<poll>(&m)) is_extended = p->is_extended;
     if (auto const* const r = std::get_if<report>(&m)) is_extended = extended_mark <= r->id.number;
     if (auto const* const a = std::get_if<answer>(&m)) is_extended = extended_mark <= a->id;
-    writer out;
-    codecs::write_whole(out, m, is_extended ? 2 : 1);
-    return {out.view().begin(), out.view().end()};
+    return encode_for_hosts(m, is_extended ? 2 : 1);
+}
+inline bool decode_message(bytes_view bytes, host_message& m) {
+    reader in{bytes};
+    codecs::field_access::filter(in).has_fields_of_0_3 = true;
+    return codecs::read_all(in, m);
 }
 
 /// What a pure part of the catalog asks its shell to do.

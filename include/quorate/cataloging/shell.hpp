@@ -237,7 +237,7 @@ private:
 
     void receive(node_id from, bytes_view bytes) {
         host_message m;
-        if (!member_ || !decode_value(bytes, m)) return;
+        if (!member_ || !decode_message(bytes, m)) return;
         handle(from, m);
         run();
     }

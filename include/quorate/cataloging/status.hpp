@@ -5,7 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <quorate/since.hpp>
+#include <quorate/codecs/added_fields.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -111,14 +111,14 @@ struct catalog_host {
     /// The groups, counting the catalog, that could stop taking writes if it failed now.
     std::uint64_t needed_by = 0;
     /// Those of them that could lose acknowledged writes if its disk were destroyed now.
-    since<2, std::uint64_t> sole_copies{};
-    since<2, catalog_space> space{};
+    codecs::field_of_0_3<std::uint64_t> sole_copies{};
+    codecs::field_of_0_3<catalog_space> space{};
 };
 
 struct catalog_zone {
     std::string name;
-    std::uint64_t needed_by = 0;            ///< as for a host
-    since<2, std::uint64_t> sole_copies{};  ///< likewise
+    std::uint64_t needed_by = 0;                        ///< as for a host
+    codecs::field_of_0_3<std::uint64_t> sole_copies{};  ///< likewise
 };
 
 /// A group that the autopilot is changing, or cannot help.
@@ -144,9 +144,9 @@ struct catalog_counts {
     std::uint64_t moves_failed = 0;
     std::uint64_t replicas_deleted = 0;
     /// Live groups that survive less than they would with the best choice of the working hosts.
-    since<2, std::uint64_t> weakened{};
+    codecs::field_of_0_3<std::uint64_t> weakened{};
     /// Groups whose repair, drain or growth waits, because it fits on no host's disk.
-    since<2, std::uint64_t> without_room{};
+    codecs::field_of_0_3<std::uint64_t> without_room{};
 };
 
 /// What the catalog's leader sees and does. While the phase is `leaderless`, the other fields are
@@ -170,9 +170,9 @@ struct catalog_status {
     std::vector<catalog_note> moves{};     ///< at most `notes_max`
     std::vector<catalog_note> troubles{};  ///< likewise; each says what to do
     /// False if the leader's program is too old to report `sole_copies` and `weakened`.
-    since<2, bool> has_margins{};
+    codecs::field_of_0_3<bool> has_margins{};
     /// The phase is `waiting`, and the autopilot has done all that it can. `text` has the remedy.
-    since<2, bool> needs_operator{};
+    codecs::field_of_0_3<bool> needs_operator{};
 };
 
 }  // namespace quorate::inline v1

@@ -42,7 +42,7 @@ public:
             hosts_ = hosts;
             host_versions_.assign(hosts.size(), version_);
         }
-        if (encode_value(status) != encode_value(summary_)) summary_version_ = version_;
+        if (encode_for_hosts(status) != encode_for_hosts(summary_)) summary_version_ = version_;
         summary_ = std::move(status);
         for (std::size_t i = 0; i < hosts.size(); ++i)
             if (urgent_part(hosts[i]) != urgent_part(hosts_[i])) put(i, hosts[i]);
@@ -69,7 +69,7 @@ private:
         // The size of a pooled file system, such as ZFS, changes too.
         s.capacity_bytes = s.capacity_bytes == 0 ? 0 : 1;
         s.missing_bytes = s.missing_bytes == 0 ? 0 : 1;
-        return encode_value(h);
+        return encode_for_hosts(h);
     }
     void put(std::size_t i, catalog_host const& h) {
         hosts_[i] = h;

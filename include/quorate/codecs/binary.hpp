@@ -77,11 +77,11 @@ void read(reader& in, T& value);
 template <class T>
 void reset_later_fields(T& value, std::uint8_t release) {
     encoding_buffer buffer;
-    filter_scope const written{buffer.out, {release, all_releases, release}};
+    filter_scope const written{buffer.out, {release, all_releases, release, true}};
     codecs::write(buffer.out, value);
     if (written->needed == release) return;
     reader in{buffer.out.view()};
-    filter_scope const filter{in, {release}};
+    filter_scope const filter{in, {.release = release, .has_fields_of_0_3 = true}};
     codecs::read(in, value);
 }
 
@@ -154,6 +154,11 @@ void write_since(writer& out, since<Release, T> const& field) {
     else if (filter.needed < Release && Release <= filter.noted_max &&
              !codecs::is_default(*field, filter.noted_max))
         filter.need(Release);
+}
+template <class T, bool WasEncoded>
+void write_since(writer& out, added_field<T, WasEncoded> const& field) {
+    if (WasEncoded && field_access::filter(out).has_fields_of_0_3)
+        codecs::write_since<2, T>(out, field);
 }
 
 template <class T>
@@ -292,6 +297,13 @@ void read_since(reader& in, since<Release, T>& field) {
         filter.need(Release);
         codecs::read(in, *field);
     }
+}
+template <class T, bool WasEncoded>
+void read_since(reader& in, added_field<T, WasEncoded>& field) {
+    auto const& filter = field_access::filter(in);
+    if (WasEncoded && filter.has_fields_of_0_3) return codecs::read_since<2, T>(in, field);
+    if (WasEncoded && 2 <= filter.release) field_access::skipped_field_of_0_3(in) = true;
+    *field = absent_value<T>();
 }
 
 template <class T>

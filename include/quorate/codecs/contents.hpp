@@ -17,9 +17,10 @@ struct contents {
     bool has_marker = false;         ///< a `release` or `with_time`
     bool has_hook = false;
     bool has_deferral = false;  ///< a `cow_map` that can be saved in the background
+    bool has_field_of_0_3 = false;
 
     /// False if the type has the same encoding in every release.
-    constexpr bool may_grow() const { return 1 < newest_field || has_hook; }
+    constexpr bool may_grow() const { return 1 < newest_field || has_hook || has_field_of_0_3; }
     constexpr void add(contents const& part, bool is_alternative) {
         if (newest_field < part.newest_field) newest_field = part.newest_field;
         if (!is_alternative) users += part.users;
@@ -27,6 +28,7 @@ struct contents {
         has_marker = has_marker || part.has_marker;
         has_hook = has_hook || part.has_hook;
         has_deferral = has_deferral || part.has_deferral;
+        has_field_of_0_3 = has_field_of_0_3 || part.has_field_of_0_3;
     }
 };
 
@@ -36,6 +38,7 @@ inline constexpr contents contents_of{};
 template <class T, class... Part>
 inline constexpr contents contents_of<T, type_list<Part...>> = [] {
     constexpr kind is = shape<T>::is;
+    if (is_added_field<T>) return contents{.has_field_of_0_3 = !is_unencoded<T>};
     contents all{is == kind::since ? shape<T>::extent : 1, std::same_as<T, user> ? 1U : 0U,
                  is == kind::release, is == kind::hook, deferral<T>::is_possible};
     (all.add(contents_of<Part>, is == kind::variant), ...);

@@ -46,6 +46,8 @@ bool encode_equally([[maybe_unused]] T const& a, [[maybe_unused]] T const& b,
         return equal(a.count(), b.count());
     } else if constexpr (is == kind::time_point) {
         return equal(a.time_since_epoch(), b.time_since_epoch());
+    } else if constexpr (is_unencoded<T>) {
+        return true;
     } else if constexpr (is == kind::since) {
         return release < shape<T>::extent || equal(*a, *b);
     } else if constexpr (is == kind::optional) {

@@ -20,6 +20,8 @@ struct field_filter {
     /// Of a writer: the latest release of an omitted field that was not `T{}`. Of a reader: the
     /// latest release of a field that it has read.
     std::uint8_t needed = 1;
+    /// Whether a `field_of_0_3` counts as a `since<2, T>`. Inner scopes inherit this.
+    bool has_fields_of_0_3 = false;
 
     constexpr void need(std::uint32_t later) {
         if (needed < later) needed = static_cast<std::uint8_t>(later);
@@ -47,6 +49,11 @@ struct field_access {
     template <class Reader>
     static bool& reads_state(Reader& in) {
         return in.reads_state_;
+    }
+    /// Whether the reader has left out a `field_of_0_3` that quorate 0.3 would have read.
+    template <class Reader>
+    static bool& skipped_field_of_0_3(Reader& in) {
+        return in.skipped_field_of_0_3_;
     }
     /// How many `user` values with a name the reader has read, up to 255.
     template <class Reader>
@@ -88,6 +95,7 @@ public:
     filter_scope(WriterOrReader& stream, field_filter inner)
         : filter_{field_access::filter(stream)}, outer_{filter_} {
         filter_ = inner;
+        filter_.has_fields_of_0_3 = inner.has_fields_of_0_3 || outer_.has_fields_of_0_3;
     }
     filter_scope(filter_scope const&) = delete;
     filter_scope& operator=(filter_scope const&) = delete;

@@ -59,9 +59,10 @@ constexpr std::string_view clock_name() {
     else return {};
 }
 
-/// False for a `since` field of a later release.
+/// False for a `since` field of a later release, and for a field that the library has added.
 template <class T>
-constexpr bool exists_in(std::uint32_t release) {
+constexpr bool exists_in(std::uint32_t release, bool has_fields_of_0_3) {
+    if (is_added_field<T> && !has_fields_of_0_3) return false;
     return shape<T>::is != kind::since || shape<T>::extent <= release;
 }
 
@@ -69,9 +70,9 @@ constexpr bool exists_in(std::uint32_t release) {
 /// with the hook adds its static `name` if it has one, a duration its unit, and a time point its
 /// clock.
 template <class T>
-constexpr void describe(fnv& hash, std::uint32_t release = 1) {
+constexpr void describe(fnv& hash, std::uint32_t release = 1, bool has_fields_of_0_3 = false) {
     using s = shape<T>;
-    if (!exists_in<T>(release)) return;
+    if (!exists_in<T>(release, has_fields_of_0_3)) return;
     hash.byte(static_cast<std::uint8_t>(s::is));
     hash.number(s::extent);
     if constexpr (s::is == kind::hook) {
@@ -83,8 +84,8 @@ constexpr void describe(fnv& hash, std::uint32_t release = 1) {
         hash.text(clock_name<typename T::clock>());
     }
     [&]<class... P>(type_list<P...>) {
-        hash.number((0U + ... + (exists_in<P>(release) ? 1U : 0U)));
-        (describe<P>(hash, release), ...);
+        hash.number((0U + ... + (exists_in<P>(release, has_fields_of_0_3) ? 1U : 0U)));
+        (describe<P>(hash, release, has_fields_of_0_3), ...);
     }(typename s::parts{});
 }
 

@@ -13,6 +13,8 @@
 #include <limits>
 #include <map>
 #include <optional>
+#include <quorate/codecs/added_fields.hpp>
+#include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/since.hpp>
@@ -155,11 +157,22 @@ template <class Tag>
 struct shape<strong_uuid<Tag>> : shape_of<kind::product, 0, std::uint64_t, std::uint64_t> {};
 template <unsigned Release, class T>
 struct shape<since<Release, T>> : shape_of<kind::since, Release, T> {};
+// No program reaches the release of an `unencoded` field.
+template <class T, bool WasEncoded>
+struct shape<added_field<T, WasEncoded>>
+    : shape_of<kind::since, WasEncoded ? 2 : all_releases + 1, T> {};
 template <unsigned Number>
 struct shape<release<Number>> : shape_of<kind::release, Number> {};
 // The extent gives it another fingerprint than a struct whose name a client could have chosen.
 template <>
 struct shape<user> : shape_of<kind::product, 1, std::string> {};
+
+template <class T>
+inline constexpr bool is_added_field = false;
+template <class T, bool WasEncoded>
+inline constexpr bool is_added_field<added_field<T, WasEncoded>> = true;
+template <class T>
+concept is_unencoded = is_added_field<T> && all_releases < shape<T>::extent;
 
 /// The type in which the count of a duration is encoded. Every integer takes 64 bits, because
 /// standard libraries choose different widths for types such as std::chrono::hours.

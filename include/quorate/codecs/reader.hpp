@@ -142,6 +142,7 @@ private:
     codecs::field_filter fields_;
     [[maybe_unused]] std::uint8_t names_read_ = 0;  // only codecs::field_access uses it
     [[maybe_unused]] bool reads_state_ = false;     // likewise
+    [[maybe_unused]] bool skipped_field_of_0_3_ = false;
 };
 
 }  // namespace quorate::inline v1

@@ -51,7 +51,8 @@ using text_function = std::string (*)();
 
 [[gnu::cold]] inline std::string list_text(std::initializer_list<text_function> parts) {
     std::string out;
-    for (auto const part : parts) out.append(out.empty() ? "" : ", ").append(part());
+    for (auto const part : parts)
+        if (part) out.append(out.empty() ? "" : ", ").append(part());
     return out;
 }
 
@@ -59,7 +60,7 @@ template <class T>
 std::string type_text() {
     using s = shape<T>;
     auto const parts = []<class... P>(type_list<P...>) {
-        return list_text({&type_text<P>...});
+        return list_text({(is_added_field<P> ? nullptr : text_function{&type_text<P>})...});
     }(typename s::parts{});
     if constexpr (s::is == kind::duration)
         return kind_text(s::is, 0, parts, concat({T::period::num, "/", T::period::den}));

@@ -5,9 +5,9 @@
 
 #include <cstdint>
 #include <optional>
+#include <quorate/codecs/added_fields.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/membership/configuration.hpp>
-#include <quorate/since.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -60,7 +60,7 @@ struct wanted_membership {
     std::optional<bool> autopilot_paused{};
     /// For the autopilot: the votes that it will give back. A change that leaves this empty keeps
     /// them, unless it changes the quorum system or its voters.
-    since<2, std::vector<membership::lent_vote>> lent_votes{};
+    codecs::field_of_0_3<std::vector<membership::lent_vote>> lent_votes{};
 };
 
 /// How a change of the membership ended, or why there was none.
@@ -120,12 +120,12 @@ struct member_report {
     /// It is connected and no witness, and it had no autopilot at its last handshake.
     bool lacks_autopilot = false;
     /// Its disk is too full to take writes. Only the leader knows this of other members.
-    since<2, bool> is_full{};
+    codecs::field_of_0_3<bool> is_full{};
     /// It needs a snapshot, or lacks more entries than can be in flight. Only the leader
     /// knows this.
-    since<2, bool> is_far_behind{};
+    codecs::field_of_0_3<bool> is_far_behind{};
     /// See `node_status::damage`. Only the leader knows this of other members.
-    since<2, bool> is_damaged{};
+    codecs::field_of_0_3<bool> is_damaged{};
 };
 
 /// The membership, as this node knows it.

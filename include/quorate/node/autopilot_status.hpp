@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/since.hpp>
+#include <quorate/codecs/added_fields.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -114,12 +114,12 @@ struct autopilot_status {
 
     /// How many voters may lose their disks now, whichever they are, without the loss of an
     /// acknowledged write. It is bounded like `failures_survived`.
-    since<2, std::uint32_t> disk_losses_survived{};
+    codecs::field_of_0_3<std::uint32_t> disk_losses_survived{};
     /// The loss of any one of these zones now may lose acknowledged writes.
-    since<2, std::vector<std::string>> zones_with_only_copy{};
+    codecs::field_of_0_3<std::vector<std::string>> zones_with_only_copy{};
     /// All voters work, but with other voters the same servers would survive more, and the
     /// autopilot will not change that. `text` has the remedy.
-    since<2, bool> could_survive_more{};
+    codecs::field_of_0_3<bool> could_survive_more{};
 };
 
 }  // namespace quorate::inline v1

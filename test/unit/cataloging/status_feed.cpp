@@ -142,7 +142,8 @@ BOOST_AUTO_TEST_CASE(byte_counts_take_turns_but_a_lack_of_room_is_sent_at_once) 
         for (auto const& h : f.copy.status().hosts) BOOST_TEST(h.space->free_bytes != 0U);
         for (auto& h : f.truth.hosts) h.space->missing_bytes = 9;
         f.exchange();
-        BOOST_TEST((encode_value(f.copy.status()) == encode_value(f.truth)));
+        BOOST_TEST((cataloging::encode_for_hosts(f.copy.status()) ==
+                    cataloging::encode_for_hosts(f.truth)));
         return size;
     };
     BOOST_TEST(poll_size(64) == poll_size(8));
@@ -174,7 +175,8 @@ BOOST_AUTO_TEST_CASE(a_copy_is_exact_despite_losses_restarts_and_elections) {
         if (!p.hosts.empty()) directory = p.hosts;
         if (f.copy.take(p)) {
             ++taken;
-            BOOST_REQUIRE(encode_value(f.copy.status()) == encode_value(f.truth));
+            BOOST_REQUIRE(cataloging::encode_for_hosts(f.copy.status()) ==
+                          cataloging::encode_for_hosts(f.truth));
             BOOST_REQUIRE(directory == f.directory);
         }
         if (!one_in(3)) f.acknowledged = f.copy.version_for(f.id);
