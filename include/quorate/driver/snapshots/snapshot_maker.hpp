@@ -10,6 +10,7 @@
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/snapshots/state_digest.hpp>
 #include <quorate/driver/storage_check.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
@@ -83,6 +84,7 @@ public:
                     return failure{errc::machine_failed, "the storage is damaged: " + text};
                 if (auto f = machine.use_postponed_level()) return f;
                 if (auto f = machine.state_digest(digest_)) return f;
+                record_digest(machine.traits(), digest_, head_);
             }
             if (job_ == job::freeze) return timed(clock, [&] { return machine.freeze(); });
             return job_ == job::save ? save(machine, clock) : finish(machine);
