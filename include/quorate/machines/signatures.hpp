@@ -97,8 +97,10 @@ private:
         codecs::text_function text;
     };
     template <class T>
-    static constexpr type type_of{marker_number<T>, &codecs::describe<T>, &fingerprint_at<T>,
-                                  &codecs::type_text<T>};
+    static constexpr type type_of{
+        marker_number<T>,
+        [](codecs::fnv& hash, std::uint32_t release) { codecs::describe<T>(hash, release); },
+        &fingerprint_at<T>, &codecs::type_text<T>};
     /// No marker covers a variant, since a later release may append alternatives to it.
     using covered_result = std::conditional_t<is_variant<shared_result_of<M>>, std::monostate,
                                               value_of<shared_result_of<M>>>;
