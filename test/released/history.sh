@@ -10,7 +10,7 @@
 #                                    TREE/build/demo/bin
 #   need_...                         each ends the script with a message if something is missing
 
-releases=(2dab5b9 9c4148f 7067f30f 7400c5e0 d70280c1)
+releases=(2dab5b9 9c4148f 7067f30f 7400c5e0 d70280c1 14542443)
 
 is_release() { [[ " ${releases[*]} " == *" $1 "* ]]; }
 

@@ -153,7 +153,8 @@ def host_from_backup(cluster: Cluster, server: Server) -> None:
 
 # ---- archives of whole clusters, with the command lines and the expected answers
 
-ARCHIVES = {"stock2": "stock2", "locks": "locks", "shard_server": "catalog", "large_store": "large"}
+ARCHIVES = {"stock": ["stock"], "stock2": ["stock2"], "locks": ["locks"],
+            "shard_server": ["catalog", "threads"], "large_store": ["large"]}
 
 
 @functools.cache
@@ -182,7 +183,10 @@ class Archive:
     def write(self) -> None:
         server = self.cluster[1]
         result: Json
-        if self.name == "stock2":
+        if self.name == "stock":
+            body, route, result = {"article": "new"}, "queries/left", 30
+            server.result("/v1/commands/add", body | {"count": result})
+        elif self.name == "stock2":
             body = {"article": "new"}
             server.result("/v1/commands/add", body | {"count": 30})
             server.result("/v1/commands/take", body | {"count": 1, "keep": 1})  # needs release 2
@@ -259,8 +263,9 @@ def main() -> None:
     for program in given.programs:
         new_cluster = functools.partial(Cluster, program, "--disk-reserve", 0, ids=[],
                                         quoratectl=given.quoratectl)
-        archives = sorted(DATA.glob(f"*/{ARCHIVES.get(program.name)}.tar.xz"))
-        assert archives or program.name == "stock", f"no release has an archive of {program.name}"
+        archives = sorted(file for name in ARCHIVES.get(program.name, [])
+                          for file in DATA.glob(f"*/{name}.tar.xz"))
+        assert archives, f"no release has an archive of {program.name}"
         for case in CASES.get(program.name, []):
             print(f"{STORED.name}: {case.__name__}", flush=True)
             with new_cluster() as cluster:

@@ -9,7 +9,7 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
         quorate_check(released_${name} 150 "${here}/released/commands" "${here}/released/${page}.md"
             <kv> <kv_ctl> <kv_client>)
     endforeach()
-    foreach(release 7400c5e0 d70280c1)
+    foreach(release 7400c5e0 d70280c1 14542443)
         quorate_check(released_pages_${release} 600 "${here}/released/commands" ${release}
             <stock> <stock2> <stock_tls> <stock_client> <shard_server> <live_counter> <locks>
             <locks_elect> <quorate_witness> <quoratectl>)

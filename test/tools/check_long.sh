@@ -279,7 +279,7 @@ run_released() { # 80: the released examples, demos and tutorials with the curre
     check test/released/programs
     local release others=(stock2 stock_tls live_counter locks{,_elect} quorate_witness quorum_lab)
     built demo servers && built clang "${others[@]}" || return
-    for release in 7400c5e0 d70280c1; do
+    for release in 7400c5e0 d70280c1 14542443; do
         check test/released/commands --all $release "${others[@]/#/$clang/}" \
             $demo/{stock,stock_client,shard_server,sqlite,quoratectl}
     done
