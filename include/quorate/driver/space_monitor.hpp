@@ -158,6 +158,18 @@ public:
     bool is_small(std::uint64_t bytes) const { return bytes < std::min(mebibyte, reserve_ / 16); }
     /// The most that another copy can write, whatever its estimate.
     std::uint64_t usable() const { return excess(writable(), reserved() + unmeasured()); }
+    /// The bytes that a copy which begins now must leave free.
+    std::uint64_t log_margin() const { return excess(status_.available_bytes, writable()); }
+    /// How much more a running copy can write. It holds `share`, and began with this `log_margin`.
+    std::uint64_t usable(std::uint64_t share, std::uint64_t margin) const {
+        return excess(status_.available_bytes, margin + excess(reserved(), share) + unmeasured());
+    }
+    /// A copy has written more than it had reserved. That counts as used until the next
+    /// measurement, and brings it forward.
+    void add_unreserved(std::uint64_t bytes) {
+        if (shared_) shared_->released += bytes;
+        released_ += bytes;
+    }
     /// How many of these reserved bytes the log or other programs have taken since.
     std::uint64_t overrun(std::uint64_t bytes) const { return excess(bytes, writable()); }
     /// Changes the caller's `share` of the bytes that will still be written. What it gives up may

@@ -32,6 +32,7 @@ namespace quorate::inline v1::driver {
 ///   accepts a transfer that has no room for the second copy, and stops the load if less than R / 4
 ///   is left. From then until it restarts, it asks for both copies beforehand. This does not apply
 ///   to a load in place, or to a new replica whose snapshots are in the log's directory.
+/// - A save ends before less than R / 4 is left, whatever has taken the space since it began.
 /// - Nothing is reserved for a save that makes hard links, a host's regular snapshot below 1 MiB
 ///   and R / 16, or a load at the start: an estimate must not keep stored data from opening.
 class snapshot_space {
@@ -87,25 +88,36 @@ public:
         save_->retry_at = instant::min();
         is_save_refused_ = missing != 0 && !compacts;
         if (is_save_refused_) return {.missing = missing};
-        auto const bytes_max = disk_->usable();
-        save_->bytes = std::min(bytes, bytes_max);
-        on_saved(0);
-        return {.bytes_max = bytes_max};
+        begin_save(bytes);
+        return {.bytes_max = save_->bytes_max};
     }
     /// An import has no estimate, and no other copy runs beside it, so it gets all that is left.
-    verdict reserve_import() const {
-        if (is_measured()) return {.bytes_max = disk_->usable()};
-        return {.must_wait = disk_ && disk_->awaits_first_measurement()};
+    verdict reserve_import() {
+        if (!is_measured()) return {.must_wait = disk_ && disk_->awaits_first_measurement()};
+        if (!save_.get_or_make().is_limited) begin_save(0);
+        return {.bytes_max = save_bytes_max()};
+    }
+    /// What the running save may write in all. It shrinks as the log or other files grow.
+    std::uint64_t save_bytes_max() const {
+        if (!save_ || !save_->is_limited) return ~std::uint64_t{0};
+        if (!is_measured()) return save_->bytes_max;
+        return std::min(save_->bytes_max,
+                        save_->written + disk_->usable(save_->reserved, save_->margin));
     }
     instant save_at() const { return save_ ? save_->retry_at : instant::min(); }
     bool is_save_refused() const { return is_save_refused_; }
+    /// The running save has written so many bytes in all.
     void on_saved(std::uint64_t bytes) {
-        if (save_)
-            disk_->set_reserved(save_->reserved, save_->bytes - std::min(save_->bytes, bytes));
+        if (!save_ || !save_->is_limited) return;
+        auto const counted = std::max(save_->bytes, save_->written);
+        if (counted < bytes) disk_->add_unreserved(bytes - counted);
+        save_->written = bytes;
+        disk_->set_reserved(save_->reserved, save_->bytes - std::min(save_->bytes, bytes));
     }
     void on_save_ended() {
-        if (save_) save_->bytes = 0;
-        on_saved(0);
+        if (!save_) return;
+        save_->is_limited = false;
+        disk_->set_reserved(save_->reserved, 0);
     }
 
     /// Reserves the rest of an open transfer. Returns the missing bytes if it must end. A transfer
@@ -156,7 +168,11 @@ private:
     // A host's small replicas usually need neither. `reserved` is a share of the monitor's sum.
     struct save_state {
         std::uint64_t reserved = 0;
-        std::uint64_t bytes = 0;    ///< that the running save has reserved at first
+        std::uint64_t bytes = 0;      ///< that the running save has reserved at first
+        std::uint64_t bytes_max = 0;  ///< its limit at first
+        std::uint64_t margin = 0;     ///< that it leaves free
+        std::uint64_t written = 0;
+        bool is_limited = false;    ///< whether such a save is running
         std::uint64_t awaited = 0;  ///< the first measurement after the other copies have gone
         instant waits_since{};
         instant retry_at = instant::min();
@@ -171,6 +187,14 @@ private:
 
     bool is_measured() const { return disk_ && disk_->capacity() != 0; }
     std::uint64_t charged(transfer t) const { return t.bytes - (has_run_out_ ? 0 : t.uncertain); }
+    void begin_save(std::uint64_t estimate) {
+        save_->bytes_max = disk_->usable();
+        save_->bytes = std::min(estimate, save_->bytes_max);
+        save_->margin = disk_->log_margin();
+        save_->written = 0;
+        save_->is_limited = true;
+        on_saved(0);
+    }
     /// Other copies may take minutes, so the wait is bounded unless a compaction needs their space.
     bool must_wait(std::uint64_t bytes, bool compacts, instant now) {
         if (save_->retry_at + 5 * timeout_ < now) {

@@ -101,6 +101,23 @@ BOOST_FIXTURE_TEST_CASE(an_import_waits_for_the_first_measurement, two_replicas)
     BOOST_TEST(!b.reserve_import().must_wait);
 }
 
+BOOST_FIXTURE_TEST_CASE(the_limit_of_a_save_shrinks_as_the_log_grows, two_replicas) {
+    for (std::uint64_t const estimate : {0U, 400U}) {
+        measure(1000);
+        BOOST_TEST((estimate == 0 ? a.reserve_import() : save(a, estimate, true)).bytes_max ==
+                   975U);
+        a.on_saved(500);
+        BOOST_TEST(a.save_bytes_max() == 975U);
+        BOOST_TEST(disk.usable() == 475U);
+        measure(200);  // the log has taken 300 bytes
+        BOOST_TEST(a.save_bytes_max() == 675U);
+        a.on_saved(600);
+        BOOST_TEST(a.save_bytes_max() == 675U);
+        a.on_save_ended();
+        BOOST_TEST(a.save_bytes_max() == UINT64_MAX);
+    }
+}
+
 BOOST_FIXTURE_TEST_CASE(only_a_load_shows_that_it_uses_this_disk, two_replicas) {
     for (std::uint64_t const unreceived : {100U, 0U}) {
         driver::snapshot_space::transfer const whole{1200, copy_kind::temporary, 600};
