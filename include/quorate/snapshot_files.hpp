@@ -91,6 +91,7 @@ struct folder_state {
     static staged_folder freeze(M const& machine) {
         staged_folder folder{machine.staging_directory(), &is_immutable};
         machine.save_files(folder.path());
+        folder.mark_complete();
         return folder;
     }
     /// The machine is not touched unless all bytes are valid.

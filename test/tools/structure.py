@@ -147,7 +147,8 @@ PARTS = {
     "node": Part(
         "one replica and its driver", "node.hpp threaded_node.hpp",
         {"machines": Layer("machines/", COMMON),
-         "folders": Layer("snapshot_files.hpp machines/staged_folder.hpp",
+         "folders": Layer("snapshot_files.hpp machines/folder_stamps.hpp "
+                          "machines/staged_folder.hpp",
                           f"{COMMON} log_stores snapshot_stores"),
          # What both a node's user and its driver name.
          "node_values": Layer("node/announced_address.hpp node/blocking_executor.hpp "

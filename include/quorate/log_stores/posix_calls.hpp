@@ -7,6 +7,7 @@
 #include <unistd.h>
 #include <cerrno>
 #include <cstddef>
+#include <cstdint>
 
 /// The calls of POSIX that do less on macOS than their names say. These give -1 and set errno as
 /// those do.
@@ -37,6 +38,16 @@ inline int sync_all(int descriptor) { return ::fsync(descriptor); }
 inline int sync_data(int descriptor) { return ::fdatasync(descriptor); }
 inline ::off_t seek_data(int descriptor, ::off_t offset) {
     return ::lseek(descriptor, offset, SEEK_DATA);
+}
+#endif
+
+#ifdef __linux__
+/// Whether this `f_type` of statfs is that of a file system whose ways to sync are all reliable.
+constexpr bool is_local_disk(std::uint32_t type) {
+    constexpr std::uint32_t ext4 = 0xEF53;
+    constexpr std::uint32_t xfs = 0x58465342;
+    constexpr std::uint32_t btrfs = 0x9123683E;
+    return type == ext4 || type == xfs || type == btrfs;
 }
 #endif
 

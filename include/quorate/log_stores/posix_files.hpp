@@ -202,13 +202,9 @@ private:
     }
     /// Other file systems, FUSE for one, may complete a direct write without syncing it.
     static bool syncs_direct_writes(int descriptor) {
-        constexpr std::uint32_t ext4 = 0xEF53;
-        constexpr std::uint32_t xfs = 0x58465342;
-        constexpr std::uint32_t btrfs = 0x9123683E;
         struct ::statfs found {};
         if (::fstatfs(descriptor, &found) != 0) return false;
-        auto const type = static_cast<std::uint32_t>(found.f_type);
-        return type == ext4 || type == xfs || type == btrfs;
+        return posix::is_local_disk(static_cast<std::uint32_t>(found.f_type));
     }
     /// Opens this writer's descriptor, if the system proves that writes to it are durable
     /// (rule: durability-is-proven). O_DSYNC cannot be added to a descriptor that is open.

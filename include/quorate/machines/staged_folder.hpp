@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/field_filter.hpp>
 #include <quorate/codecs/reader.hpp>
@@ -14,8 +15,11 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/log_stores/file_stamp.hpp>
 #include <quorate/log_stores/files.hpp>
+#include <quorate/log_stores/sync_batch.hpp>
 #include <quorate/log_stores/system_files.hpp>
+#include <quorate/machines/folder_stamps.hpp>
 #include <quorate/machines/throw_if.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/snapshot_stores/range_writer.hpp>
@@ -75,6 +79,7 @@ public:
         std::swap(path_, other.path_);
         std::swap(lock_, other.lock_);
         std::swap(immutable_, other.immutable_);
+        std::swap(stamps_, other.stamps_);
         return *this;
     }
     ~staged_folder() {
@@ -84,16 +89,25 @@ public:
 
     std::filesystem::path path() const { return codecs::to_path(path_); }
 
+    /// The folder is complete. `save` fails if one of its files changes after this call.
+    void mark_complete() {
+        stamps_.emplace(path());
+        stamps_->checksum_recent_files(file_system_time());
+    }
     /// Packs the folder.
     void save(writer& out) const {
         std::vector<std::byte> buffer(128U << 10U);
         out.u32(signature);
         pack_folder(path_, 0, buffer, out);
+        if (auto const changed = stamps_ ? stamps_->changed_file() : ""; !changed.empty())
+            refuse(changed, has_changed);
     }
     /// Creates the folder from what `save` wrote, and syncs it. Invalid bytes fail the reader.
     void unpack(reader& in) const {
-        if (in.u32() == signature) unpack_folder(path_, 0, in);
-        else in.fail();
+        if (in.u32() != signature) return in.fail();
+        log_stores::sync_batch unsynced;
+        unpack_folder(path_, 0, in, unsynced);
+        if (in.ok()) throw_if(unsynced.finish());
     }
 
 private:
@@ -103,7 +117,18 @@ private:
     static constexpr std::size_t name_bytes_max = 255;
     static constexpr unsigned depth_max = 32;
     static constexpr std::uint64_t writeback_bytes = 1U << 20U;
+    static constexpr char const* has_changed =
+        " changed afterwards; copy the files that the store modifies";
 
+    /// The time that a file would get if it were modified now.
+    std::uint64_t file_system_time() const {
+        auto const probe = path_ + ".clock";
+        std::filesystem::remove(codecs::to_path(probe));
+        std::filesystem::create_directory(codecs::to_path(probe));
+        auto const stamp = log_stores::stamp_of(probe);
+        std::filesystem::remove(codecs::to_path(probe));
+        return stamp ? stamp->modified : 0;
+    }
     bool is_immutable(std::string const& name) const {
         return immutable_ && immutable_(codecs::to_path(name));
     }
@@ -150,11 +175,12 @@ private:
             throw_if(files{}.read(from, at, buffer, got));
             out.bytes(buffer.first(got));
         }
-        if (at != size) refuse(path, " changed afterwards; copy the files that the store modifies");
+        if (at != size) refuse(path, has_changed);
     }
 
     // NOLINTNEXTLINE(misc-no-recursion): bounded by depth_max
-    void unpack_folder(std::string const& folder, unsigned depth, reader& in) const {
+    void unpack_folder(std::string const& folder, unsigned depth, reader& in,
+                       log_stores::sync_batch& unsynced) const {
         if (depth_max < depth) return in.fail();
         std::filesystem::create_directory(codecs::to_path(folder));
         std::string name;
@@ -167,10 +193,10 @@ private:
             if (type == immutable_entry && !std::ranges::equal(in.bytes(marker().size()), marker()))
                 return in.fail();
             auto const path = codecs::concat({folder, "/", name});
-            if (type == folder_entry) unpack_folder(path, depth + 1, in);
-            else unpack_file(path, is_immutable(name), in);
+            if (type == folder_entry) unpack_folder(path, depth + 1, in, unsynced);
+            else unpack_file(path, is_immutable(name), in, unsynced);
         }
-        if (in.ok()) throw_if(files{}.sync_directory(folder));
+        unsynced.add_folder(folder);
     }
     /// At least one byte, unless the reader fails.
     static bytes_view read_some(reader& in, std::uint64_t bytes_max) {
@@ -178,7 +204,8 @@ private:
         auto const count = std::clamp<std::uint64_t>(in.rest().size(), 1, bytes_max);
         return in.bytes(static_cast<std::size_t>(count));
     }
-    static void unpack_file(std::string const& path, bool may_link, reader& in) {
+    static void unpack_file(std::string const& path, bool may_link, reader& in,
+                            log_stores::sync_batch& unsynced) {
         auto const size = in.u64();
         if (in.remaining() < size) return in.fail();
         auto const* const existing = may_link ? codecs::field_access::find_file(in, size) : nullptr;
@@ -193,22 +220,17 @@ private:
             auto const part = read_some(in, size - at);
             auto const count = part.size();
             if (in.ok()) throw_if(files{}.write(to, at, {&part, 1}));
-            if (at / writeback_bytes != (at + count) / writeback_bytes) start_writeback(to);
+            if (at / writeback_bytes != (at + count) / writeback_bytes)
+                log_stores::sync_batch::start_writeback(to);
             at += count;
         }
-        if (in.ok()) throw_if(files{}.sync(to));
-    }
-    /// Lets the disk work while more bytes are unpacked. Otherwise the sync would write the whole
-    /// file at once, and the log on the same disk would wait for it.
-    static void start_writeback([[maybe_unused]] files::file const& file) {
-#ifndef _WIN32
-        log_stores::posix::start_writeback(file.descriptor());
-#endif
+        if (in.ok()) throw_if(unsynced.add_file(std::move(to)));
     }
 
     std::string path_;
     files::file lock_;
     name_filter immutable_ = nullptr;
+    std::optional<folder_stamps> stamps_;
 };
 
 /// A durable mark that a store is being replaced. It cannot be in the store, whose files bring the
