@@ -6,7 +6,9 @@
 #include <concepts>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <quorate/codecs/reader.hpp>
+#include <quorate/log_stores/file_stamp.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/machines/staged_folder.hpp>
@@ -26,7 +28,8 @@ namespace quorate::inline v1 {
 ///
 /// - `save_files(path) const` creates the folder `path` with the current state, in regular files
 ///   and subfolders. Commands wait for it, so it should make hard links. The files must not change
-///   afterwards; the node reads them while commands are applied, and then deletes them.
+///   afterwards, or the save fails; the node reads them while commands are applied, and then
+///   deletes them.
 /// - `load_files(path)` replaces the state with a folder that is complete, verified and synced. It
 ///   may rename the folder or its files, and the node deletes the rest. After a crash in it, the
 ///   program must be able to start with any state; the node then loads again. With a second
@@ -37,7 +40,8 @@ namespace quorate::inline v1 {
 /// - `has_data() const`: see `in_place_machine`.
 /// - `static bool is_immutable_file(path)` is optional, and may be called on any thread. It gets a
 ///   file's name without its folder, and returns true if the store never writes to or truncates
-///   that file, even after `load_files`. Snapshots then share the file through a hard link.
+///   that file, even after `load_files`. Snapshots then share the file through a hard link, and a
+///   save does not read it again.
 ///
 /// Only names and contents are kept, no permissions or times. The folder of a durable machine may
 /// contain its position. States are compared only if the machine has `state_digest`.
@@ -84,8 +88,12 @@ struct folder_state {
     static bool link(log_stores::system_files& /*files*/, char const* from, std::string const& to) {
         return try_hard_link(from, to);
     }
+    static std::optional<log_stores::file_stamp> stamp(log_stores::system_files& /*files*/,
+                                                       std::string const& path) {
+        return log_stores::stamp_of(path);
+    }
     static constexpr snapshot_stores::system_range_functions linking{
-        snapshot_stores::range_writer<log_stores::system_files, &link>::functions};
+        snapshot_stores::range_writer<log_stores::system_files, &link, &stamp>::functions};
 #endif
 
     static staged_folder freeze(M const& machine) {

@@ -66,8 +66,8 @@ struct field_access {
     }
     /// See `piece_taker::announce_file`.
     template <class Writer>
-    static void announce_file(Writer& out, std::uint64_t size, char const* path) {
-        if (out.to_.announce_file) out.to_.announce_file(out.to_.self, out.size(), size, path);
+    static bool announce_file(Writer& out, std::uint64_t size, char const* path) {
+        return out.to_.announce_file && out.to_.announce_file(out.to_.self, out.size(), size, path);
     }
     /// See `piece_giver::find_file`.
     template <class Reader>

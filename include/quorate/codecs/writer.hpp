@@ -86,7 +86,8 @@ struct piece_taker {
     void* self = nullptr;
     void (*take)(void* self, bytes_view piece) = nullptr;
     /// Optional. After the `pending` bytes that the writer holds, this immutable file will follow.
-    void (*announce_file)(void* self, std::size_t pending, std::uint64_t size,
+    /// Returns true if the taker does not need its contents: any `size` bytes may stand for them.
+    bool (*announce_file)(void* self, std::size_t pending, std::uint64_t size,
                           char const* path) = nullptr;
 };
 }  // namespace codecs

@@ -169,13 +169,18 @@ private:
         throw_if(files{}.size(from, size));
         if (type == immutable_entry) out.bytes(marker());
         out.u64(size);
-        if (type == immutable_entry) codecs::field_access::announce_file(out, size, path.c_str());
+        if (type == immutable_entry && codecs::field_access::announce_file(out, size, path.c_str()))
+            return write_placeholder(size, buffer, out);
         std::uint64_t at = 0;
         for (std::size_t got = 1; got != 0; at += got) {
             throw_if(files{}.read(from, at, buffer, got));
             out.bytes(buffer.first(got));
         }
         if (at != size) refuse(path, has_changed);
+    }
+    static void write_placeholder(std::uint64_t size, bytes_view anything, writer& out) {
+        for (; anything.size() < size; size -= anything.size()) out.bytes(anything);
+        out.bytes(anything.first(static_cast<std::size_t>(size)));
     }
 
     // NOLINTNEXTLINE(misc-no-recursion): bounded by depth_max

@@ -8,6 +8,7 @@
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/writer.hpp>
@@ -29,14 +30,28 @@ namespace quorate::inline v1::snapshot_stores {
 
 template <class Files>
 class file_draft;
-template <class Files, auto Link>
+template <class Files, auto Link, auto Stamp>
 class range_writer;
+template <class Files>
+class range_checksums;
+
+/// What a draft does with an immutable file.
+enum class link_result : std::uint8_t {
+    copied,  ///< its bytes are written, like all others
+    linked,  ///< its bytes are only needed for the checksums
+    reused,  ///< its bytes are not needed, because the previous snapshot has the checksums
+};
 
 /// How a draft reaches `range_writer`, which only programs with linked snapshots compile.
 template <class Files>
 struct range_functions {
-    failure (*link)(file_draft<Files>&, std::uint64_t at, std::uint64_t size, char const* path);
+    void (*reuse_from)(file_draft<Files>&, snapshot_id const& previous);
+    bool (*has_reused)(file_draft<Files> const&, std::uint32_t chunk);
+    failure (*link)(file_draft<Files>&, std::uint64_t at, std::uint64_t size, char const* path,
+                    link_result& out);
     failure (*write)(file_draft<Files>&, bytes_view head, snapshot_chunk const&);
+    /// Also sets the checksum.
+    failure (*write_reused)(file_draft<Files>&, snapshot_chunk&);
     /// Reads what an earlier draft has left of the next chunk.
     failure (*read_next)(file_draft<Files>&, std::vector<std::byte>& out);
     failure (*seal)(file_draft<Files>&, writer& table);
@@ -75,16 +90,32 @@ public:
         encode_chunk_head(front, c);
         failed_ = linking_ ? linking_->write(*this, front.view(), c)
                            : put(layout_.place_of(c.number), front.view(), c.bytes);
-        if (!failed_ && unsynced_bytes_max <= unsynced_) failed_ = sync();
-        if (!failed_) order_.add(c);
-        return failed_;
+        return end_chunk(c);
+    }
+    /// Lets `link_range` reuse the checksums of this snapshot, which must be in the same store.
+    void reuse_from(snapshot_id const& previous) {
+        if (linking_) linking_->reuse_from(*this, previous);
+    }
+    /// Whether this chunk of that snapshot has linked bytes, all of which are reused.
+    bool has_reused(std::uint32_t chunk) const {
+        return linking_ && linking_->has_reused(*this, chunk);
     }
     /// Announces that the state's bytes from `at` on are those of a file that never changes. They
     /// must still be passed to `write`, which reports any failure. Preconditions: the draft is of
     /// this node's state, and has not got these bytes yet.
-    void link_range(std::uint64_t at, std::uint64_t size, char const* path) {
+    link_result link_range(std::uint64_t at, std::uint64_t size, char const* path) {
         assert(failed_ || (!order_.promised() && order_.digest().bytes <= at));
-        if (linking_ && !failed_) failed_ = linking_->link(*this, at, size, path);
+        auto result = link_result::copied;
+        if (linking_ && !failed_) failed_ = linking_->link(*this, at, size, path, result);
+        return result;
+    }
+    /// In place of `write`, for a chunk that overlaps a reused range. Within that range, `bytes`
+    /// are ignored.
+    failure write_reused(bytes_view bytes) {
+        assert(linking_ && bytes.size() <= head_.chunk_bytes);
+        snapshot_chunk c{chunks(), 0, bytes};
+        if (!failed_) failed_ = linking_->write_reused(*this, c);
+        return end_chunk(c);
     }
 
     // For the store:
@@ -135,9 +166,14 @@ public:
     std::string const& path() const { return path_; }
 
 private:
-    template <class, auto>
+    template <class, auto, auto>
     friend class range_writer;
 
+    failure end_chunk(snapshot_chunk const& c) {
+        if (!failed_ && unsynced_bytes_max <= unsynced_) failed_ = sync();
+        if (!failed_) order_.add(c);
+        return failed_;
+    }
     writer encoded_head() {
         writer out;
         encode_head(out, head_, linking_ ? linked_snapshot_magic : snapshot_magic);
@@ -168,6 +204,9 @@ private:
     chunk_order order_;
     range_functions<Files> const* linking_ = nullptr;
     linked_ranges ranges_;
+    /// The type is complete only in programs that link files.
+    std::unique_ptr<range_checksums<Files>, void (*)(range_checksums<Files>*)> checksums_{nullptr,
+                                                                                          nullptr};
     typename Files::file range_file_{};  // that is being received
     std::uint64_t unsynced_ = 0;         // bytes
     failure failed_;

@@ -130,6 +130,7 @@ public:
         out = *chunk;
         return {};
     }
+    linked_ranges const& ranges() const { return ranges_; }
     /// The path of a file with exactly these bytes of the state; empty if there is none.
     std::string range_path(std::uint64_t at, std::uint64_t size) const {
         for (auto const& range : ranges_.all)

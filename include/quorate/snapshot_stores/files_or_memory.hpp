@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <quorate/codecs/match.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/shared_bytes.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/file_options.hpp>
 #include <quorate/snapshot_stores/file_source.hpp>
@@ -61,9 +62,18 @@ public:
     failure write(snapshot_chunk const& c) {
         return codecs::match(of_, [&](auto& d) { return d.write(c); });
     }
-    void link_range(std::uint64_t at, std::uint64_t size, char const* path) {
-        if (auto* const file = std::get_if<0>(&of_)) file->link_range(at, size, path);
+    void reuse_from(snapshot_id const& previous) {
+        if (auto* const file = std::get_if<0>(&of_)) file->reuse_from(previous);
     }
+    bool has_reused(std::uint32_t chunk) const {
+        auto const* const file = std::get_if<0>(&of_);
+        return file && file->has_reused(chunk);
+    }
+    link_result link_range(std::uint64_t at, std::uint64_t size, char const* path) {
+        auto* const file = std::get_if<0>(&of_);
+        return file ? file->link_range(at, size, path) : link_result::copied;
+    }
+    failure write_reused(bytes_view bytes) { return std::get<0>(of_).write_reused(bytes); }
 
 protected:
     friend files_or_memory<Files>;

@@ -3,8 +3,10 @@
 #ifndef QUORATE_SNAPSHOT_STORES_RANGE_WRITER_HPP
 #define QUORATE_SNAPSHOT_STORES_RANGE_WRITER_HPP
 
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/errc.hpp>
@@ -17,6 +19,8 @@
 #include <quorate/snapshot_stores/file_format.hpp>
 #include <quorate/snapshot_stores/file_source.hpp>
 #include <quorate/snapshot_stores/linked_ranges.hpp>
+#include <quorate/snapshot_stores/range_checksums.hpp>
+#include <quorate/types.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -32,20 +36,37 @@ namespace quorate::inline v1::snapshot_stores {
 inline constexpr std::string_view range_marker = "\xF1QRANGE\x8E";
 
 /// The part of `file_draft` that writes linked ranges. `Link(files, from, to)` makes a hard link,
-/// and returns whether it could.
-template <class Files, auto Link>
+/// and returns whether it could. `Stamp(files, path)` is `log_stores::stamp_of` for these files.
+template <class Files, auto Link, auto Stamp>
 class range_writer {
     using draft = file_draft<Files>;
     /// A power failure costs a transfer at most so many chunks, whose heads were not synced.
     static constexpr std::uint32_t unsynced_heads_max = 64;
 
-    static failure link(draft& d, std::uint64_t at, std::uint64_t size, char const* from) {
+    static range_checksums<Files>& checksums(draft& d) {
+        if (!d.checksums_)
+            d.checksums_ = {new range_checksums<Files>{d.files_, Stamp, d.path_},
+                            [](range_checksums<Files>* made) { delete made; }};
+        return *d.checksums_;
+    }
+    static void reuse_from(draft& d, snapshot_id const& previous) {
+        checksums(d).open_previous(directory_of(d) + "/" + to_file_name(previous), previous);
+    }
+    static bool has_reused(draft const& d, std::uint32_t chunk) {
+        return d.checksums_ && d.checksums_->has_reused(chunk);
+    }
+
+    static failure link(draft& d, std::uint64_t at, std::uint64_t size, char const* from,
+                        link_result& out) {
         if (!d.ranges_.add(at, size, d.layout_, ~std::uint64_t{0})) return {};
         auto const path = d.ranges_.all.back().path(d.path_);
         if (!Link(d.files_, from, path)) {
             d.ranges_.all.pop_back();
             return {};
         }
+        bool const is_reused = checksums(d).try_reuse(d.ranges_.all.back());
+        out = is_reused ? link_result::reused : link_result::linked;
+        if (is_reused) return {};  // the previous snapshot has synced it
         typename Files::file linked;
         if (auto f = d.files_.open(path, log_stores::file_mode::read, linked)) return f;
         return d.files_.sync(linked);
@@ -59,9 +80,28 @@ class range_writer {
             if (auto f = write_part(d, parts.front, c.bytes.first(parts.front.size))) return f;
             if (auto f = write_part(d, parts.back, c.bytes.last(parts.back.size))) return f;
         }
-        if (auto f = d.put(parts.place, head, c.bytes.subspan(parts.front.size, parts.middle_size)))
-            return f;
+        std::uint32_t crc = 0;
+        if (auto f = add_checksums(d, parts, c.bytes, crc)) return f;
+        assert(crc == c.checksum);
+        if (auto f = d.put(parts.place, head, middle_of(parts, c.bytes))) return f;
         return is_received && (c.number + 1) % unsynced_heads_max == 0 ? d.sync() : failure{};
+    }
+    static failure write_reused(draft& d, snapshot_chunk& c) {
+        auto const parts = d.ranges_.split(d.layout_, c.number, c.bytes.size());
+        if (auto f = add_checksums(d, parts, c.bytes, c.checksum)) return f;
+        writer head;
+        encode_chunk_head(head, c);
+        return d.put(parts.place, head.view(), middle_of(parts, c.bytes));
+    }
+    static bytes_view middle_of(chunk_parts const& parts, bytes_view chunk) {
+        return chunk.subspan(parts.front.size, parts.middle_size);
+    }
+    /// Passes the linked parts to `range_checksums`, and continues `crc` over the whole chunk.
+    static failure add_checksums(draft& d, chunk_parts const& parts, bytes_view chunk,
+                                 std::uint32_t& crc) {
+        if (auto f = checksums(d).add(parts.front, chunk.first(parts.front.size), crc)) return f;
+        crc = codecs::crc32c(crc, middle_of(parts, chunk));
+        return checksums(d).add(parts.back, chunk.last(parts.back.size), crc);
     }
     /// Adds the range that the middle part of the next chunk announces, and updates `parts`.
     static bool add_announced(draft& d, bytes_view middle, chunk_parts& parts) {
@@ -83,10 +123,8 @@ class range_writer {
     static failure write_part(draft& d, chunk_parts::linked_part const& part, bytes_view bytes) {
         if (bytes.empty()) return {};
         if (part.offset == 0) {
-            auto const path = part.range.path(d.path_);
-            if (d.files_.open(path, log_stores::file_mode::update, d.range_file_))
-                if (auto f = d.files_.open(path, log_stores::file_mode::create, d.range_file_))
-                    return f;
+            if (auto f = open_or_create(d.files_, part.range.path(d.path_), d.range_file_))
+                return f;
             if (auto f = d.files_.sync_directory(directory_of(d))) return f;
         }
         if (auto f = d.files_.write(d.range_file_, part.offset, {&bytes, 1})) return f;
@@ -116,6 +154,7 @@ class range_writer {
             table.u64(range.at);
             table.u64(range.size);
         }
+        if (auto f = checksums(d).seal(snapshot)) return f;
         table.u32(static_cast<std::uint32_t>(d.ranges_.all.size()));
         auto bad = d.ranges_.all.empty() ? failure{} : d.files_.sync_directory(directory);
         if (bad.code == errc::store_shortage) bad.code = errc::store_io;  // it cannot be repeated
@@ -130,7 +169,8 @@ class range_writer {
     }
 
 public:
-    static constexpr range_functions<Files> functions{&link, &write, &read_next, &seal};
+    static constexpr range_functions<Files> functions{&reuse_from,   &has_reused, &link, &write,
+                                                      &write_reused, &read_next,  &seal};
 };
 
 }  // namespace quorate::inline v1::snapshot_stores

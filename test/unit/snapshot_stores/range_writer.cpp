@@ -5,6 +5,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <list>
+#include <optional>
+#include <quorate/log_stores/file_stamp.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/snapshot_stores/range_writer.hpp>
 #include <quorate/testing/crash_disk.hpp>
@@ -29,9 +31,14 @@ using store = snapshot_stores::files<crash_files>;
 bool move_file(crash_files& files, char const* from, std::string const& to) {
     return !files.rename(from, to);
 }
+std::optional<log_stores::file_stamp> same_stamp(crash_files& /*files*/,
+                                                 std::string const& /*path*/) {
+    return log_stores::file_stamp{};
+}
 store on(crash_disk& disk) {
     store s{{"d", crash_files{disk}}};
-    s.link_ranges_with(&snapshot_stores::range_writer<crash_files, &move_file>::functions);
+    s.link_ranges_with(
+        &snapshot_stores::range_writer<crash_files, &move_file, &same_stamp>::functions);
     return s;
 }
 store opened(crash_disk& disk) {
@@ -131,7 +138,7 @@ BOOST_AUTO_TEST_CASE(a_range_is_stored_once_wherever_it_begins) {
             BOOST_REQUIRE_EQUAL(compare(s, m), "");
             if (is_received && 100 < at && at < 116) continue;  // the marker is in two chunks
             auto const path = "d/" + snapshot_stores::to_file_name(m.id());
-            BOOST_REQUIRE(snapshot_files(disk) == 2);
+            BOOST_REQUIRE(snapshot_files(disk) == 3);
             BOOST_TEST(disk.bytes(path).size() < 600U);
             BOOST_TEST(std::ranges::equal(disk.bytes(path + "." + std::to_string(at) + ".range"),
                                           bytes_view{m.state}.subspan(at, 1000)));
@@ -193,8 +200,9 @@ BOOST_AUTO_TEST_CASE(damage_of_any_byte_or_file_is_found) {
     crash_disk intact;
     auto first = opened(intact);
     BOOST_REQUIRE(!m.receive(first));
-    BOOST_REQUIRE(snapshot_files(intact) == 3);
+    BOOST_REQUIRE(snapshot_files(intact) == 4);
     for (auto const& path : intact.paths()) {
+        if (path.ends_with(".sums.range")) continue;  // only a later save reads it
         auto const size = intact.bytes(path).size();
         for (std::size_t at = 0; at != size; ++at) {
             auto disk = intact.with_flipped_bit(path, at);
@@ -215,7 +223,7 @@ BOOST_AUTO_TEST_CASE(a_small_file_does_not_hide_the_next_range) {
     crash_disk disk;
     auto s = opened(disk);
     BOOST_REQUIRE(!m.receive(s));
-    BOOST_TEST(snapshot_files(disk) == 2);
+    BOOST_TEST(snapshot_files(disk) == 3);
 }
 
 BOOST_AUTO_TEST_CASE(a_range_that_cannot_be_opened_is_not_damaged) {

@@ -3,8 +3,11 @@
 #ifndef QUORATE_DRIVER_SNAPSHOTS_SAVED_STATE_HPP
 #define QUORATE_DRIVER_SNAPSHOTS_SAVED_STATE_HPP
 
+#include <algorithm>
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/reader.hpp>
@@ -18,49 +21,101 @@
 #include <quorate/snapshot_store.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
+#include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// Takes the state of a machine to a snapshot store and back, a chunk at a time. Both directions
 /// block as long as the machine and the store do, and never throw.
 namespace quorate::inline v1::driver {
 
-/// Hands what a machine writes to a draft. A writer cannot be stopped. So after a failure of the
-/// store the rest is dropped, and `failed` says why.
-template <snapshot_stores::chunk_taker Draft>
-struct state_taker {
-    Draft& to;
-    work_progress& progress;
-    std::uint64_t bytes_max;  ///< further bytes are only counted
-    std::uint64_t bytes = 0;
-    failure failed{};
+/// How many bytes a save may write to its store, and has written. Linked files take no space, so
+/// these may be far fewer than the state has. Other threads use both numbers during the save.
+struct save_limit {
+    std::atomic<std::uint64_t> bytes_max{~std::uint64_t{0}};
+    std::atomic<std::uint64_t> written{0};
+};
 
+/// A draft that may keep immutable files as hard links, as `snapshot_stores::file_draft` does.
+template <class Draft>
+concept linking_draft = requires { &Draft::write_reused; };
+
+/// Hands what a machine writes to a draft. A writer cannot be stopped. So after a failure of the
+/// store the rest is dropped, and beyond the limit it is only counted.
+template <snapshot_stores::chunk_taker Draft>
+class state_taker {
+public:
+    state_taker(Draft& to, work_progress& progress, save_limit& limit)
+        : to_{to}, progress_{progress}, limit_{limit} {}
+
+    codecs::piece_taker pieces() {
+        if constexpr (linking_draft<Draft>) return {this, &take, &announce_file};
+        else return {this, &take};
+    }
+    /// Why the draft is incomplete, given the failure of the machine, if any.
+    failure result(failure of_machine) const {
+        if (failed_) return failed_;
+        return of_machine || !exceeded_ ? of_machine : lack_of_space(needed() - *exceeded_);
+    }
+
+private:
     static void take(void* self, bytes_view piece) {
         auto& t = *static_cast<state_taker*>(self);
-        if (!t.failed) t.failed = t.progress.pass(piece.size());
-        t.bytes += piece.size();
-        if (t.bytes_max < t.bytes) return;
-        if (!t.failed) t.failed = t.to.write({t.to.chunks(), codecs::crc32c(0, piece), piece});
+        if (!t.failed_) t.failed_ = t.progress_.pass(piece.size());
+        auto const at = std::exchange(t.bytes_, t.bytes_ + piece.size());
+        if (t.failed_ || t.exceeded_) return;
+        if (auto const bytes_max = t.limit_.bytes_max.load(); bytes_max < t.needed()) {
+            t.exceeded_ = bytes_max;
+            return;
+        }
+        t.failed_ = t.write(at, piece);
+        t.limit_.written = t.needed();
     }
-    static void announce_file(void* self, std::size_t pending, std::uint64_t size,
+    failure write([[maybe_unused]] std::uint64_t at, bytes_view piece) {
+        if constexpr (linking_draft<Draft>)
+            if (at < reused_end_) return to_.write_reused(piece);
+        return to_.write({to_.chunks(), codecs::crc32c(0, piece), piece});
+    }
+    static bool announce_file(void* self, std::size_t pending, std::uint64_t size,
                               char const* path) {
         auto& t = *static_cast<state_taker*>(self);
-        auto const at = std::uint64_t{t.to.chunks()} * t.to.head().chunk_bytes + pending;
-        if (!t.failed) t.to.link_range(at, size, path);
+        if (t.failed_) return true;
+        auto const at = t.bytes_ + pending;
+        auto const how = t.to_.link_range(at, size, path);
+        using link_result = decltype(how);
+        if (how != link_result::copied) {
+            t.linked_ += size;
+            t.linked_end_ = at + size;
+        }
+        if (how == link_result::reused) t.reused_end_ = at + size;
+        return how == link_result::reused || t.exceeded_;
     }
+    /// The space for the pieces so far. The checksums of linked files take a thousandth of theirs.
+    std::uint64_t needed() const {
+        auto const linked = linked_ - (std::max(linked_end_, bytes_) - bytes_);
+        return bytes_ - linked + (linked / 1000);
+    }
+
+    Draft& to_;
+    work_progress& progress_;
+    save_limit& limit_;
+    std::uint64_t bytes_ = 0;
+    std::uint64_t linked_ = 0;      ///< the sizes of all linked files, also of one that has begun
+    std::uint64_t linked_end_ = 0;  ///< in the state, of the last linked file
+    std::uint64_t reused_end_ = 0;  ///< of the last one whose checksums are reused
+    std::optional<std::uint64_t> exceeded_;  ///< the limit that ended the writing
+    failure failed_;
 };
 
 /// Writes all chunks of a draft that has none yet. `save(writer&)` is save_machine for a machine.
-/// Fails with store_full if the state has more than `bytes_max`.
+/// Fails with store_full if that would exceed the limit.
 template <class Save, snapshot_stores::chunk_taker Draft>
-failure save_state(Save save, Draft& to, work_progress& progress,
-                   std::uint64_t bytes_max = ~std::uint64_t{0}) {
-    state_taker<Draft> taker{to, progress, bytes_max};
-    codecs::piece_taker pieces{&taker, &state_taker<Draft>::take};
-    if constexpr (requires { &Draft::link_range; })
-        pieces.announce_file = &state_taker<Draft>::announce_file;
-    writer out{pieces, to.head().chunk_bytes};
-    auto f = save(out);
-    if (!f && bytes_max < taker.bytes) f = lack_of_space(taker.bytes - bytes_max);
-    return taker.failed ? taker.failed : f;
+failure save_state(Save save, Draft& to, work_progress& progress, save_limit* limit = nullptr) {
+    save_limit none;
+    state_taker<Draft> taker{to, progress, limit ? *limit : none};
+    writer out{taker.pieces(), to.head().chunk_bytes};
+    return taker.result(save(out));
 }
 
 /// Gives a machine the chunks of a source, and counts them.
@@ -125,13 +180,13 @@ failure load_state(Source& from, Load load, work_progress& progress) {
 /// The same for the machine of a node. `notes` gets what the writer has noticed.
 template <snapshot_stores::chunk_taker Draft>
 failure save(hosted_machine& machine, Draft& to, work_progress& progress,
-             codecs::save_notes* notes = nullptr, std::uint64_t bytes_max = ~std::uint64_t{0}) {
+             codecs::save_notes* notes = nullptr, save_limit* limit = nullptr) {
     auto const write = [&](writer& out) {
         auto bad = machine.save(out);
         if (notes) *notes = codecs::field_access::notes(out);
         return bad;
     };
-    return save_state(write, to, progress, bytes_max);
+    return save_state(write, to, progress, limit);
 }
 template <snapshot_stores::chunk_giver Source>
 failure load(hosted_machine& machine, Source& from, work_progress& progress) {
@@ -143,5 +198,7 @@ failure load(hosted_machine& machine, Source& from, work_progress& progress) {
 }
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -57,10 +57,11 @@ public:
         before_ = before;
         since_ = now;
         saving_.bytes = 0;
+        limit_.written = 0;
         job_ = freezes_ ? job::freeze : job::save;
     }
-    /// A larger state fails with store_full. Call it before the job that saves runs.
-    void limit_to(std::uint64_t bytes) { bytes_max_ = bytes; }
+    /// A save that would write more fails with store_full. It may be called while a job runs.
+    void limit_to(std::uint64_t bytes) { limit_.bytes_max = bytes; }
     /// The next job only reads this snapshot; `take_damage` has the result. Precondition: not busy.
     void begin_verifying(snapshot_id const& id) {
         assert(!is_busy());
@@ -108,6 +109,8 @@ public:
     std::uint64_t bytes_saved() const {
         return is_busy() ? saving_.bytes.load(std::memory_order_relaxed) : 0;
     }
+    /// The space that the snapshot under way has taken. Linked files take none.
+    std::uint64_t bytes_written() const { return is_verifying() ? 0 : limit_.written.load(); }
 
     // What was made:
 
@@ -140,15 +143,21 @@ private:
     failure save(hosted_machine& machine, hosts_clock clock) {
         auto& to = draft_.emplace();
         if (auto f = shelf_.use([&](store_type& s) { return s.begin(head_, to); })) return f;
-        auto const write = [&] { return driver::save(machine, to, saving_, &notes_, bytes_max_); };
-        if (auto bad = timed(clock, write))
-            return shelf_.use([&](store_type& s) { return s.abandon(to), std::move(bad); });
+        if constexpr (linking_draft<draft>)
+            if (may_share_files(machine)) to.reuse_from(before_);
+        auto const write = [&] { return driver::save(machine, to, saving_, &notes_, &limit_); };
+        if (auto bad = timed(clock, write)) {
+            shelf_.use([&](store_type& s) { s.abandon(to); });
+            if (bad.code == errc::store_corrupt && may_share_files(machine))
+                damage_ = read_before();
+            return bad;
+        }
         return freezes_ ? finish(machine) : failure{};
     }
     failure finish(hosted_machine& machine) {
         // Both snapshots may share a file, whose damage must not get valid checksums.
-        bool const reads_first = machine.traits().linking && before_.at.index;
-        if (reads_first) damage_ = shelf_.verify(before_, saving_, false);
+        bool const reads_first = may_share_files(machine);
+        if (reads_first) damage_ = read_unless_reused();
         auto bad = shelf_.use([&](store_type& s) -> failure {
             if (damage_) {
                 s.abandon(*draft_);
@@ -162,6 +171,23 @@ private:
         draft_.reset();
         if (!bad) bad = check_loads(machine);
         if (!bad && before_.at.index && !reads_first) damage_ = read_before();
+        return bad;
+    }
+    bool may_share_files(hosted_machine const& machine) const {
+        return machine.traits().linking && before_.at.index;
+    }
+    /// Reads the snapshot before this one, except for the files whose checksums the draft has
+    /// reused. Their damage gets no valid checksums, and `snapshot_check` finds it.
+    failure read_unless_reused() {
+        typename store_type::source from;
+        auto bad = shelf_.use([&](store_type& s) { return s.pin(before_, from); });
+        for (std::uint32_t n = 0; !bad && n < before_.digest.chunks; ++n) {
+            if constexpr (linking_draft<draft>)
+                if (draft_->has_reused(n)) continue;
+            snapshot_chunk c;
+            bad = from.read(n, c);
+            if (!bad) bad = saving_.pass(0);
+        }
         return bad;
     }
     /// Removes the new snapshot if the machine cannot load it (rule: saved-states-load).
@@ -201,7 +227,7 @@ private:
     bool runs_ = false;
     codecs::save_notes notes_;
     work_progress saving_;  ///< it also counts the bytes of the trial load
-    std::uint64_t bytes_max_ = ~std::uint64_t{0};
+    save_limit limit_;
     instant since_{};
     duration pause_{};
     snapshot_head head_;
