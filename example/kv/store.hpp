@@ -43,6 +43,7 @@ public:
         return level < session_level ? 1 : 2;
     }
     static constexpr std::uint32_t level_at_first = first_level;
+    static constexpr std::uint64_t trial_load_bytes = 64U << 20U;
     void use_level(std::uint32_t level) { has_sessions_ = session_level <= level; }
 
     static bool frees_space(timed const& c) { return adds_nothing(c); }

@@ -147,8 +147,7 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// 1. the factory that the node was constructed with (not for a durable machine);
 /// 2. `M fresh() const`;
 /// 3. a copy of the initial machine, if its type is trivially copyable. Pointers are copied too, so
-///    `load` must not change what they point to: the old machine may still be running. A node
-///    warns about such a machine, unless it declares `loads_in_place` (in_place_machine);
+///    a node warns about such a machine, unless it declares `loads_in_place` (in_place_machine);
 /// 4. the default constructor. This loses the settings of a machine that was passed to the node, so
 ///    such a node reports events::machine_warning when it starts.
 ///
@@ -169,12 +168,17 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// unless it is older and the machine has `void load(reader&, std::uint32_t version)`, too, which
 /// gets the version that was written.
 ///
-/// A node loads each new snapshot into a temporary fresh machine, and discards the snapshot if that
-/// fails. This needs memory for a second state, so it is done only for snapshots of fewer than
-/// `static constexpr std::uint64_t trial_load_bytes`, by default 64 MiB, and for those in which the
-/// codec has written an invalid value. It is never done for a durable machine, or if the limit is
-/// 0. That is the default for a machine that may share its state with a fresh one: it has no
-/// `fresh`, and is empty, or is trivially copyable and may hold a pointer.
+/// A machine with its own `load` may share its state with a fresh one, so the node pauses it while
+/// a received snapshot is loaded. It also saves it once before that, and stops if it must continue
+/// with a state that the load has changed. To avoid both, declare `static constexpr bool
+/// loads_in_place = false`: each instance has a state of its own.
+///
+/// In a *trial load*, a node loads a new snapshot into a temporary fresh machine while commands are
+/// applied, and discards the snapshot if that fails. A machine with its own `load` asks for this by
+/// `static constexpr std::uint64_t trial_load_bytes`, which also declares that it shares no state.
+/// A trial needs memory for a second state, so it is made only for snapshots of fewer bytes, and
+/// for those in which the codec has written an invalid value. For a state that is saved
+/// automatically, the default is 64 MiB. A durable machine gets no trial, nor one whose limit is 0.
 template <class M>
 concept snapshottable_machine = requires(M& m, M const& c, writer& out, reader& in) {
     { c.save(out) } -> std::same_as<void>;
@@ -378,7 +382,10 @@ constexpr void warn_of_ignored_store() {
         QUORATE_WARN_IF_PUBLIC(M, state_digest,
                                "state_machine: state_digest is ignored; it must be public "
                                "std::uint64_t state_digest() const");
-    if constexpr (!in_place_machine<M> && !snapshottable_machine<M>)
+    if constexpr (!in_place_machine<M> && !snapshottable_machine<M> && requires {
+                      &M::load_files;
+                      &M::staging_directory;
+                  })
         QUORATE_WARN_IF_PUBLIC(M, save_files,
                                "state_machine: save_files is ignored without static constexpr "
                                "bool loads_in_place = true");

@@ -205,6 +205,7 @@ struct records {
         std::vector<edit> all{};
     };
     using result = bool;
+    static constexpr std::uint64_t trial_load_bytes = 64U << 20U;
 
     bool apply(command const& c) {
         if (c.version != version || c.leader_term < leader_term) return false;

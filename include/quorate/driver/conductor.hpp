@@ -164,8 +164,8 @@ public:
         if (!is_hosted && machine_.traits().should_load_in_place)
             warn(
                 "the state machine has a pointer or no fields, so its state may be elsewhere, and "
-                "a snapshot would be loaded into it while commands are applied; declare static "
-                "constexpr bool loads_in_place = true, or false if each copy has its own state");
+                "may outlive a run; declare static constexpr bool loads_in_place = true, or false "
+                "if each copy has its own state");
     }
     /// A leader hands over first: otherwise the others would wait for an election.
     void on(requests::stop& r) {

@@ -22,8 +22,8 @@ concept pointer_free =
             static_cast<void>(std::bit_cast<T>(std::array<std::byte, sizeof(T)>{})), true)>;
     };
 
-/// A machine that probably keeps its state elsewhere, so that loading a second instance would
-/// overwrite the state of the first: it has no fields, or pointers that it cannot own.
+/// A machine that probably keeps its state elsewhere: it has no fields, or pointers that it cannot
+/// own. This only adds a warning and withholds a call. Any other machine may share its state too.
 template <class M>
 concept may_share_state = !saves_fields<M> && !renewal<M>::has_fresh &&
                           (std::is_empty_v<M> || (renewal<M>::is_copied && !pointer_free<M>));

@@ -12,6 +12,7 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/machine/state_checksum.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/type_record.hpp>
@@ -79,26 +80,6 @@ inline comparison compare(std::span<rehearsal::step const> a, std::span<rehearsa
     return out;
 }
 
-/// The checksum of what a machine saves, or of its digest; 0 if its states cannot be compared.
-inline std::pair<std::uint32_t, failure> checksum_of(driver::hosted_machine& machine) {
-    if (!machine.traits().is_canonical) {
-        std::uint64_t digest = 0;
-        auto bad = machine.state_digest(digest);
-        return {static_cast<std::uint32_t>(digest ^ (digest >> 32U)), std::move(bad)};
-    }
-    std::uint32_t sum = 0;
-    writer to{{&sum,
-               [](void* s, bytes_view piece) {
-                   auto& all = *static_cast<std::uint32_t*>(s);
-                   all = codecs::crc32c(all, piece);
-               }},
-              64U << 10U};
-    if (machine.traits().freezes)
-        if (auto f = machine.freeze()) return {0, std::move(f)};
-    auto f = machine.save(to);
-    return {sum, std::move(f)};
-}
-
 template <class Machine>
 driver::hosted_machine host(std::nullptr_t) {
     return driver::hosted_machine::host(Machine{});
@@ -145,7 +126,7 @@ failure rewind(Shelf& shelf, recovered_log const& log, driver::hosted_machine& m
     if (!newest.at.index || !has_all || shelf.held()) return {};
     // The snapshot is saved again, so that its version need not be this program's.
     machine.use_level(era_after(log, newest.at.index).level);
-    auto const [sum, bad] = checksum_of(machine);
+    auto const [sum, bad] = driver::state_checksum(machine);
     if (bad) return bad;
     work_progress unseen;
     if (!older.at.index) machine.renew();
@@ -169,7 +150,7 @@ failure replay(Store& store, recovered_log const& log, driver::hosted_machine& m
     clocks::steady clock;
     auto const now = [](void* c) { return static_cast<clocks::steady*>(c)->now(); };
     auto const look = [&] {
-        auto [sum, f] = checksum_of(machine);
+        auto [sum, f] = driver::state_checksum(machine);
         if (machine.traits().is_comparable()) out.states.push_back({t.applied, sum});
         if (!f && t.applied == plan.snapshot.at && sum != plan.snapshot.result)
             out.unlike_saved = t.applied;

@@ -73,6 +73,7 @@ class ledger {
 
 public:
     static constexpr bool loads_in_place = in_place_machine<plain>;
+    static constexpr std::uint64_t trial_load_bytes = machines::trial_load_bytes_default;
     static constexpr bool compares_states = machines::saves_canonically<own>;
     static constexpr std::size_t batch_max = [] {
         if constexpr (defers) return plain::batch_max;

@@ -121,6 +121,13 @@ private:
     int position = 0;
 };
 static_assert(quorate::check_state_machine<with_such_fields>());
+struct exporter {
+    using command = int;
+    int apply(int by) { return value += by; }
+    void save_files(char const* folder) const;
+    int value = 0;
+};
+static_assert(quorate::check_state_machine<exporter>());
 struct with_helper : base {
     using base::apply;
     auto apply(command, auto& text) { return text.size(); }

@@ -73,6 +73,7 @@ template <class... Marker>
 struct journal {
     using command = std::variant<deposit, Marker...>;
     using result = std::int64_t;
+    static constexpr std::uint64_t trial_load_bytes = 1U << 20U;
 
     result apply(command const& c) {
         amounts.push_back(std::get<0>(c).amount);

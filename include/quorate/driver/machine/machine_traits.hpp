@@ -129,6 +129,7 @@ struct machine_traits {
     bool loads_in_place;        ///< see `in_place_machine`
     bool keeps_two_copies;      ///< a host stores both its database and regular snapshots
     bool should_load_in_place;  ///< see machines::should_load_in_place
+    bool pauses_for_loads;      ///< nothing says that a second machine has a state of its own
     bool defers;                ///< see `deferring_machine`
     bool has_digest;            ///< `state_digest`
     bool is_canonical;          ///< equal states are saved as equal bytes
@@ -263,20 +264,25 @@ constexpr codecs::outline const* state_outline() {
 template <class Own>
 concept declares_trial_load = requires { Own::trial_load_bytes; };
 
+/// Whether neither the machine nor a wrapper of the program has a `load`.
+template <class Machine, class Own>
+concept loaded_by_library =
+    has_state_outline<Own> &&
+    (innermost<Machine>::wrappers & ~(levels::with_sessions | levels::with_session_window)) == 0;
+
 template <class Machine, class Own>
 constexpr bool allows_trial_load() {
     if constexpr (durable_machine<Machine> || in_place_machine<Own>) return false;
     else if constexpr (declares_trial_load<Own>) return Own::trial_load_bytes != 0;
-    else return !machines::may_share_state<Own>;
+    else return loaded_by_library<Machine, Own>;
 }
 /// See `trial_load_bytes` in state_machine.hpp.
 template <class Machine, class Own>
 constexpr std::uint64_t trial_load_bytes() {
-    constexpr auto sessions = levels::with_sessions | levels::with_session_window;
     if constexpr (declares_trial_load<Own>) return Own::trial_load_bytes;
-    else if constexpr (has_state_outline<Own> && (innermost<Machine>::wrappers & ~sessions) == 0)
+    else if constexpr (loaded_by_library<Machine, Own>)
         return codecs::always_decodes<Own>() ? 0 : machines::trial_load_bytes_default;
-    else return machines::trial_load_bytes_default;
+    else return 0;
 }
 
 template <class Declared>
@@ -323,6 +329,9 @@ constexpr machine_traits traits_of() {
     traits.loads_in_place = in_place_machine<own>;
     traits.keeps_two_copies = durable_machine<Machine> && !syncing_machine<Machine>;
     traits.should_load_in_place = machines::should_load_in_place<own>;
+    traits.pauses_for_loads =
+        !traits.is_durable && !traits.allows_trial_load && !loaded_by_library<Machine, own> &&
+        !requires { typename std::bool_constant<own::loads_in_place>; };
     traits.defers = machines::applies_in_two_steps<Machine>;
     traits.has_digest = machines::has_state_digest<machines::unwrapped_type<Machine>>;
     traits.is_canonical = machines::saves_canonically<own>;

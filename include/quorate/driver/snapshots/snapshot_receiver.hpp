@@ -13,6 +13,7 @@
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/chunk_window.hpp>
+#include <quorate/driver/snapshots/load_guard.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/store_lane.hpp>
@@ -56,6 +57,14 @@ public:
     bool is_busy() const { return job_ != job::none; }
     /// Whether a second machine exists, or is being loaded.
     bool has_machine() const { return job_ == job::load || has_leftovers_; }
+    /// Whether the next job would load a second machine.
+    bool is_load_next() const { return !is_busy() && is_wanted() && next_job() == job::load; }
+    /// The job that has begun is that load, and the running machine is paused for it.
+    void guard_load() { guard_.begin(); }
+    /// Whether that machine must stay paused.
+    bool is_guarding() const { return guard_.is_active(); }
+    /// The loaded machine has replaced it.
+    void end_guard() { guard_.end(); }
     /// Whether the last removal of old snapshots has left some, and no other one is due.
     bool has_unremoved() const { return is_tidy_ && has_unremoved_; }
     /// The size of the snapshots that remain besides the kept ones. Precondition: `is_tidy`.
@@ -165,7 +174,9 @@ public:
                 case job::open: return open(*now_, machine);
                 case job::write: return write(*now_);
                 case job::load: return load(*now_, machine);
-                case job::discard: return machine.discard(), failure{};
+                case job::discard:
+                    machine.discard();
+                    return guard_.is_active() ? guard_.check(machine) : failure{};
                 case job::tidy:
                     has_unremoved_ = !shelf_.remove_before(kept_);
                     unremoved_bytes_ = shelf_.bytes_besides(kept_);
@@ -179,7 +190,8 @@ public:
         });
         if (bad) failed_.get_or_make(std::move(bad));
     }
-    /// Takes what the job gave. Gives the failure that ended the transfer.
+    /// Takes what the job gave. Gives the failure that ended the transfer; if `is_guarding` then
+    /// and no machine is left, the failure must stop the node.
     failure end() {
         if (removes_uninstalled() && unremoved_bytes_ != 0) tidy();  // to count them again
         auto const done = std::exchange(job_, job::none);
@@ -188,6 +200,10 @@ public:
         if (done == job::discard || done == job::load) has_leftovers_ = done == job::load;
         auto bad = failed_ ? std::move(*failed_) : failure{};
         failed_.reset();
+        if (done == job::discard && guard_.is_active()) {
+            if (!bad) guard_.end();
+            return bad;
+        }
         if (!is_wanted()) return {};
         if (done == job::write && bad.code == errc::store_corrupt &&
             now_->damaged != now_->draft.chunks()) {
@@ -309,6 +325,7 @@ private:
         return {};
     }
     failure load(transfer& t, hosted_machine& machine) {
+        if (guard_.is_active()) guard_.remember(machine);
         if (!t.is_whole)
             if (auto f = shelf_.use([&](store_type& s) { return s.finish(t.draft).second; }))
                 return f;
@@ -329,6 +346,7 @@ private:
     core::on_demand<transfer> now_;
     core::on_demand<failure> failed_;
     work_progress loading_;
+    load_guard guard_;
     kept_snapshots kept_;
     std::uint64_t unremoved_bytes_ = 0;  ///< belongs to the job while `is_tidy_` is false
     std::optional<log_index> log_end_;

@@ -351,10 +351,7 @@ public:
             return std::exchange(load_, {})->end(pump_, machine_, says_);
         if (which == lane::save && is_syncing()) return end_sync();
         if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
-        if (which == lane::fetch) {
-            if (auto const bad = receiver_.end()) fail_transfer(bad);
-            return;
-        }
+        if (which == lane::fetch) return end_fetch_job();
         if (which == lane::lend) return lose(lender_->end());
         auto const sent = sender_->end(*pump_.raft(), network_, pump_.now());
         if (sent)
@@ -509,7 +506,8 @@ private:
     void begin_snapshot() {
         auto const& raft = *pump_.raft();
         auto const at = machine_.applied();
-        if (machine_.is_busy() || raft.stable_index() < at || receiver_.removes_uninstalled())
+        if (machine_.is_busy() || raft.stable_index() < at || receiver_.removes_uninstalled() ||
+            receiver_.is_guarding())
             return;
         bool const is_short = is_hosted && !database_ && space_.would_be_low(bytes_needed());
         auto const room =
@@ -698,9 +696,26 @@ private:
     }
     bool begin_fetch_job() {
         auto const& raft = *pump_.raft();
+        bool const may_pause = machine_.traits().pauses_for_loads && receiver_.is_load_next();
+        if (may_pause && (machine_.is_busy() || machine_.is_checking() || is_saving()))
+            return false;
         // A log in repair may need a snapshot beyond its end.
-        if (!space_.is_transfer_refused() || raft.is_repairing()) return receiver_.begin(kept());
-        return receiver_.begin(kept(), raft.last_index());
+        bool const keeps_later = !space_.is_transfer_refused() || raft.is_repairing();
+        if (!receiver_.begin(kept(), keeps_later ? std::nullopt : std::optional{raft.last_index()}))
+            return false;
+        if (may_pause && receiver_.has_machine()) {
+            receiver_.guard_load();
+            machine_.rest(true);
+        }
+        return true;
+    }
+    void end_fetch_job() {
+        bool const was_guarding = receiver_.is_guarding();
+        auto bad = receiver_.end();
+        if (was_guarding && !receiver_.is_guarding()) machine_.rest(false);
+        if (!bad) return;
+        if (was_guarding && !receiver_.has_machine()) return pump_.fail(std::move(bad));
+        fail_transfer(bad);
     }
     /// A backup or a member may still read old snapshots.
     void count_database_copies() {
@@ -862,6 +877,8 @@ private:
         if (how == core::installation::replaces) {
             if (is_in_place) load_.get_or_make(what, from.id, machine_.applied());
             machine_.replace(what.at.index, {era, head->payload_bytes});
+            if (receiver_.is_guarding()) machine_.rest(false);
+            receiver_.end_guard();
             schedule_.replace(what, machine_.applied_bytes());
             if (database_) database_->schedule.restart();
             space_.on_installed();

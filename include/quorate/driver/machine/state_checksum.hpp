@@ -1,0 +1,38 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DRIVER_MACHINE_STATE_CHECKSUM_HPP
+#define QUORATE_DRIVER_MACHINE_STATE_CHECKSUM_HPP
+
+#include <cstdint>
+#include <quorate/codecs/crc32c.hpp>
+#include <quorate/codecs/writer.hpp>
+#include <quorate/driver/machine/machine.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/shared_bytes.hpp>
+#include <utility>
+
+namespace quorate::inline v1::driver {
+
+/// The checksum of what a machine saves, or of its digest; 0 if its states cannot be compared.
+inline std::pair<std::uint32_t, failure> state_checksum(hosted_machine& machine) {
+    if (!machine.traits().is_canonical) {
+        std::uint64_t digest = 0;
+        auto bad = machine.state_digest(digest);
+        return {static_cast<std::uint32_t>(digest ^ (digest >> 32U)), std::move(bad)};
+    }
+    std::uint32_t sum = 0;
+    writer to{{&sum,
+               [](void* s, bytes_view piece) {
+                   auto& all = *static_cast<std::uint32_t*>(s);
+                   all = codecs::crc32c(all, piece);
+               }},
+              64U << 10U};
+    if (machine.traits().freezes)
+        if (auto f = machine.freeze()) return {0, std::move(f)};
+    auto f = machine.save(to);
+    return {sum, std::move(f)};
+}
+
+}  // namespace quorate::inline v1::driver
+
+#endif
