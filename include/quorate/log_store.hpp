@@ -13,6 +13,7 @@
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -46,6 +47,11 @@
 /// The newest ballot counts, and so does the newest `save_joined`; no truncation, compaction or
 /// reset takes them along. A node that forgot that it has arrived would wait until a leader says it
 /// again, and where all nodes wait, there is never a leader (rule: arrived-before-campaign; Z67).
+///
+/// A node makes its store with a constructor that takes the member type `options`. If those have a
+/// `std::string directory`, it keeps its snapshots and its own small records there. Otherwise set
+/// `node_options::snapshots.directory`: a log is not compacted while its snapshots are in memory,
+/// unless it is a `volatile_log`.
 ///
 /// The bytes that `load` and `read` return must never change, because the node may keep them. While
 /// a store is open, another `open` of its data must fail with `store_locked`.
@@ -264,6 +270,11 @@ concept commit_keeper = requires(S& s, log_index i) {
     { s.save_commit(i) } -> std::same_as<void>;
 };
 
+/// A store that loses its log when its node ends declares `static constexpr bool is_volatile =
+/// true`. It then needs no durable snapshots.
+template <class S>
+concept volatile_log = requires { requires S::is_volatile; };
+
 /// A commit index in 32 bits, relative to the log's last entry. 0 means that it is not known.
 /// Precondition: commit <= last.
 constexpr std::uint32_t pack_commit(log_index commit, log_index last) {
@@ -328,10 +339,32 @@ constexpr void warn_of_ignored_store_members() {
         QUORATE_WARN_IF_PUBLIC(S, quota,
                                "log_store: quota is ignored; it must be public log_quota quota() "
                                "const");
+    if constexpr (!requires { typename std::bool_constant<S::is_volatile>; })
+        QUORATE_WARN_IF_PUBLIC(S, is_volatile,
+                               "log_store: is_volatile is ignored; it must be public static "
+                               "constexpr bool");
     if constexpr (!requires { S::mark_bytes; })
         QUORATE_WARN_IF_DECLARED(
             S, mark_bytes,
             "log_store: mark_bytes is ignored; it must be public static std::uint64_t const");
+}
+
+/// The part of `check_log_store` for a store that is not made by a node.
+template <class S>
+consteval bool check_operations() {
+    static_assert(log_appender<S>,
+                  "log_store: needs the functions save_ballot, save_joined, append, "
+                  "truncate_after, compact_to, reset_to and bind_cluster");
+    static_assert(log_syncer<S>,
+                  "log_store: needs the static constant blocking, and the functions staged, "
+                  "begin_sync, sync -> failure and end_sync");
+    static_assert(log_reader<S>,
+                  "log_store: needs the functions load -> uint32_t, read -> failure and release");
+    static_assert(log_opener<S>,
+                  "log_store: needs the functions open(open_request) -> pair<recovered_log, "
+                  "failure> and close");
+    warn_of_ignored_store_members<S>();
+    return true;
 }
 
 /// Stands for the node in the store of a host. No node has this id, so nodes and hosts refuse each
@@ -351,18 +384,9 @@ concept log_store = log_stores::log_appender<S> && log_stores::log_syncer<S> &&
 /// type.
 template <class S>
 consteval bool check_log_store() {
-    static_assert(log_stores::log_appender<S>,
-                  "log_store: needs the functions save_ballot, save_joined, append, "
-                  "truncate_after, compact_to, reset_to and bind_cluster");
-    static_assert(log_stores::log_syncer<S>,
-                  "log_store: needs the static constant blocking, and the functions staged, "
-                  "begin_sync, sync -> failure and end_sync");
-    static_assert(log_stores::log_reader<S>,
-                  "log_store: needs the functions load -> uint32_t, read -> failure and release");
-    static_assert(log_stores::log_opener<S>,
-                  "log_store: needs the functions open(open_request) -> pair<recovered_log, "
-                  "failure> and close");
-    log_stores::warn_of_ignored_store_members<S>();
+    static_assert(log_stores::check_operations<S>());
+    static_assert(requires(typename S::options const& o) { S{o}; },
+                  "log_store: needs a member type options, and a public constructor that takes it");
     return true;
 }
 

@@ -37,6 +37,9 @@
 /// it the state. Without that it is `chunk_bytes_default`. Those of a snapshot that another node
 /// made have the size that they have there.
 ///
+/// A store that loses its snapshots when its node ends has `static constexpr bool is_volatile =
+/// true`, or `bool is_volatile() const`. A durable log is then not compacted.
+///
 /// Threads: every call blocks. The calls of one object (the store, a draft, a source) come one at a
 /// time. Those of several objects may run at once, so that a transfer does not wait until a large
 /// state is saved. The node opens its log first. The log's lock guards the snapshots, too.

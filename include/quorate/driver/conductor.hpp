@@ -156,6 +156,7 @@ public:
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
         warn(snapshots_.files_warning());
+        if (snapshots_.keeps_log()) tell(log_retention::warning);
         if (machine_.hosted().loses_settings())
             warn(
                 "the state machine that was passed to this node has no fresh(), so a snapshot is "
@@ -486,6 +487,7 @@ private:
         if (!passes(initial_->check_import(machine_.traits(), first.era.level,
                                            bool{options_.import_from})))
             return;
+        if (!snapshots_.may_replace_log()) return;
         inform("saving the state machine's data as the cluster's first snapshot");
         importer().save(first, identity_.cluster());
     }

@@ -25,6 +25,8 @@ namespace quorate::inline v1::log_stores {
 class memory {
 public:
     static constexpr bool blocking = false;
+    /// A derived store that outlives its node must set this to false (`volatile_log`).
+    static constexpr bool is_volatile = true;
 
     struct options {
         /// When the entries take more bytes than this, `sync` fails with store_full, and every call

@@ -97,6 +97,7 @@ public:
     using draft = file_or_memory_draft<Files>;
     using source = file_or_memory_source<Files>;
 
+    bool is_volatile() const { return std::holds_alternative<memory>(store_); }
     std::pair<found_snapshots, failure> open() {
         return codecs::match(store_, [](auto& s) { return s.open(); });
     }

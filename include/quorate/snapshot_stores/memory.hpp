@@ -37,6 +37,7 @@ class memory {
 
 public:
     struct options {};
+    static constexpr bool is_volatile = true;
 
     memory() = default;
     explicit memory(options const&) {}

@@ -236,7 +236,7 @@ template <class Make>
 std::vector<std::string> log_store_crash_suite(Make make, crash_scope const& scope = {},
                                                crash_counts* counts = nullptr) {
     using store = std::remove_cvref_t<decltype(make(std::declval<crash_files>()))>;
-    static_assert(check_log_store<store>());
+    static_assert(log_stores::check_operations<store>());
     log_trial<Make> trial{make, scope.script};
     auto done = strike_everywhere(trial, scope);
     if (trial.findings.list().empty()) trial.shortages();
@@ -269,7 +269,7 @@ std::vector<std::string> log_store_restart_suite(
         auto&& world = make_world();
         auto make = [&]() -> decltype(auto) { return world.store(); };
         auto cut = [&] { world.crash(); };
-        static_assert(check_log_store<std::remove_cvref_t<decltype(make())>>());
+        static_assert(log_stores::check_operations<std::remove_cvref_t<decltype(make())>>());
         crash_history h;
         h.submits = steps % 2 == 1;
         auto const ended = play(

@@ -546,7 +546,7 @@ void submissions(P p) {
 template <class Make>
 std::vector<std::string> log_store_suite(Make make) {
     using store = decltype(make());
-    static_assert(check_log_store<store>());
+    static_assert(log_stores::check_operations<store>());
     using probe = log_store_probe<store>;
     finding_list found;
     auto const on_fresh = [&](char const* name, void (*scenario)(probe)) {

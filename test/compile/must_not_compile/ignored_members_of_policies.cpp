@@ -20,6 +20,7 @@ using quorate::slot_set;
 namespace quorums = quorate::quorums;
 
 struct maintained : store {
+    using store::store;
     bool is_maintenance_due() const;
     void maintain();
 };
@@ -27,12 +28,14 @@ struct maintained : store {
 static_assert(quorate::check_log_store<maintained>());
 
 struct only_due : store {
+    using store::store;
     bool is_maintenance_due() const;
 };
 // warning: is_maintenance_due is ignored
 static_assert(quorate::check_log_store<only_due>());
 
 struct submitting : store {
+    using store::store;
     bool submits();
     bool submit_sync(int);
     bool confirm_sync();
@@ -41,6 +44,7 @@ struct submitting : store {
 static_assert(quorate::check_log_store<submitting>());
 
 struct sharing : store {
+    using store::store;
     using sharer = sharing;
     void when_durable(void (*)());
 };
@@ -48,18 +52,21 @@ struct sharing : store {
 static_assert(quorate::check_log_store<sharing>());
 
 struct ending : store {
+    using store::store;
     bool has_sync_ended();
 };
 // warning: has_sync_ended cannot be used
 static_assert(quorate::check_log_store<ending>());
 
 struct with_path : store {
+    using store::store;
     quorate::log_stores::sync_path last_sync_path();
 };
 // warning: last_sync_path cannot be used
 static_assert(quorate::check_log_store<with_path>());
 
 struct marking : store {
+    using store::store;
     std::uint64_t mark_bytes() const;
 };
 // warning: mark_bytes is ignored
@@ -189,7 +196,9 @@ void tell(quorate::observers::trace<untimed>& t) { t.on(quorate::events::notice{
 // A derived policy declines the refinements that name its base.
 struct derived_files : files {};
 static_assert(quorate::log_stores::check_files<derived_files>());
-struct derived_log : quorate::log_stores::wal<files> {};
+struct derived_log : quorate::log_stores::wal<files> {
+    using wal::wal;
+};
 static_assert(quorate::check_log_store<derived_log>());
 
 struct wrong_system {

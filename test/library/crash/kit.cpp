@@ -32,7 +32,7 @@ struct bounded_files : crash_files {
         return crash_files::write(f, offset, parts);
     }
 };
-static_assert(check_log_store<small_store<bounded_files>>());
+static_assert(log_store<small_store<bounded_files>>);
 
 /// One type for all small stores, so that the suites are compiled once for them.
 struct make_small {

@@ -25,6 +25,7 @@
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/early_compaction.hpp>
 #include <quorate/driver/snapshots/in_place_load.hpp>
+#include <quorate/driver/snapshots/log_retention.hpp>
 #include <quorate/driver/snapshots/pause_warning.hpp>
 #include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
@@ -84,6 +85,11 @@ public:
                                     : options.snapshot_log_bytes},
           space_{options.core.election_timeout},
           receiver_{shelf_, options.witness} {
+        if constexpr (!is_hosted)
+            retention_ = shelf_.use([&](auto const& store) {
+                return log_retention::of<typename Policies::log_store>(store,
+                                                                       machine.traits().is_durable);
+            });
         if ((is_hosted || options.snapshots_on_demand) && machine.hosted().syncs()) {
             database_.get_or_make(options.snapshot_log_bytes);
             schedule_ = snapshot_schedule{std::uint64_t{1} << 60U};  // only on request
@@ -107,6 +113,12 @@ public:
         });
     }
     char const* files_warning() const { return files_warning_; }
+    bool keeps_log() const { return !is_hosted && !database_ && retention_.keeps_log(); }
+    /// Warns if not.
+    bool may_replace_log() {
+        if (!retention_.may_replace_log()) warn_of_kept_log();
+        return retention_.may_replace_log();
+    }
     /// See snapshot_shelf.
     std::optional<log_base> const& anew() const { return shelf_.anew(); }
     /// After `restore`: the last entry that the state of the machine includes.
@@ -214,11 +226,13 @@ public:
     void reserve_from(space_monitor& disk) { space_.attach(disk); }
     void compact_early(compaction_need need) {
         if (database_) return database_->schedule.ask(need);
+        if (keeps_log()) return compaction_need::trim < need ? warn_of_kept_log() : void();
         early_.ask(need);
     }
     /// Call it before `settle` if the log has a limit.
     void bound_log(log_quota log) {
         if (database_) return database_->schedule.set_log(log);
+        if (keeps_log()) return log.is_nearly_reached() ? warn_of_kept_log() : void();
         schedule_.bound_log(log.limit);
         if (!is_at_work() || !log.is_nearly_reached()) return;
         // While the machine lags, each snapshot would delay it and free next to nothing.
@@ -252,7 +266,9 @@ public:
     bool settle() {
         if (!is_at_work()) return false;
         auto const& raft = *pump_.raft();
-        if (auto const r = pump_.take_fetch())
+        if (keeps_log() && options_.snapshot_log_bytes <= machine_.applied_bytes())
+            warn_of_kept_log();
+        if (auto const r = pump_.take_fetch(); r && may_replace_log())
             if (space_.may_fetch(cost_of_transfer(r->what.digest.bytes, 0), pump_.now()))
                 receiver_.fetch(*r);
         for (auto& p : std::exchange(chunks_, {})) {
@@ -650,7 +666,10 @@ private:
     /// as long as it needs that.
     log_index cut_to() const {
         auto const upto = schedule_.cut_to();
-        return !database_ && upto <= machine_.applied() ? upto : log_index{};
+        return !database_ && !keeps_log() && upto <= machine_.applied() ? upto : log_index{};
+    }
+    void warn_of_kept_log() {
+        if (!is_hosted && retention_.take_warning()) says_.warn(log_retention::warning);
     }
     void cut_log() {
         pump_.step([&](auto& core, auto& effects) {
@@ -921,6 +940,7 @@ private:
     /// verified. Otherwise a backup of all groups could double the used space.
     bool is_replacing_ = false;
     std::uint8_t failed_saves_ = 0;
+    log_retention retention_;
     pause_warning pause_warning_;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
     std::atomic<bool> is_fetch_queued_{false};
