@@ -219,6 +219,7 @@ if(LINUX)
     quorate_suite(raw_kit 600 library/raw_kit EXCEPT library/raw_kit/sqlite.cpp)
 endif()
 if(LINUX AND TARGET sqlite)
+    quorate_suite(own_store 900 library/own_store LINK quorate::compiled SQLite::SQLite3)
     quorate_suite(raw_kit_sqlite 600 LONG library/raw_kit EXCEPT library/raw_kit/files.cpp
         library/raw_kit/example.cpp LINK SQLite::SQLite3)
 endif()

@@ -161,7 +161,9 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 ///
 /// Nodes compare their snapshots (doc/repair.md). A machine whose equal states may give different
 /// bytes has `std::uint64_t state_digest() const`, which is called before each save and compared
-/// instead, or `static constexpr bool compares_states = false`.
+/// instead, or `static constexpr bool compares_states = false`. The digest is also kept with the
+/// snapshot, and compared after each load by a program of the same `snapshot_version` and release.
+/// Raise that version when you change how the digest is computed.
 ///
 /// `static constexpr std::uint32_t snapshot_version` names the form of the bytes that `save`
 /// writes; 0 if there is none. Raise it when they change. A snapshot of another version is refused,
@@ -240,7 +242,7 @@ concept deferring_machine = machines::takes_completion<M>;
 /// node makes all calls on `node_options::machine`, or else on its own executor, except
 /// `sync_commits`, the `save` of a frozen state, and those about damage. Not on hosts.
 ///
-/// - Unless it is a `durable_machine`, every start loads a snapshot.
+/// - Unless it is a `durable_machine` or a `resuming_machine`, every start loads a snapshot.
 /// - If it is one, it needs `sync_commits` instead of `fresh`. The node commits an empty position
 ///   before `load`, so that a start after a crash loads again. `save` must leave the position out.
 /// - Its cluster always begins with the data of the node that bootstraps. A joiner with data needs
@@ -249,6 +251,27 @@ concept deferring_machine = machines::takes_completion<M>;
 /// - Its snapshots may be folders of files (snapshot_files.hpp).
 template <class M>
 concept in_place_machine = machines::loads_in_place<M>;
+
+/// An `in_place_machine` whose store commits each command itself. After a clean stop, its node
+/// continues from the store, and loads a snapshot only after a crash or a failure. It declares
+/// `static constexpr bool resumes_after_stop = true`, is not a `durable_machine`, and has
+///
+/// - `void sync_with_token(std::string const& token)`: the node's last call at a stop. It makes all
+///   earlier changes durable, and then stores the token durably with them, in place of any older
+///   one. If it throws, the next start loads a snapshot.
+/// - `std::string stored_token() const`: that token, or an empty string. A start continues only if
+///   it is that of the last stop.
+///
+/// The token is not part of the state: `save`, `has_data` and `state_digest` must leave it out, but
+/// a snapshot of files may have it. All of the state must be in the store. The node keeps the
+/// sessions and the time in its directory, and so needs one.
+template <class M>
+concept resuming_machine =
+    in_place_machine<M> && requires(M& m, M const& c, std::string const& token) {
+        requires M::resumes_after_stop;
+        { m.sync_with_token(token) } -> std::same_as<void>;
+        { c.stored_token() } -> std::same_as<std::string>;
+    };
 
 /// Of what a machine has the state: of the log of this store, up to this entry. By default: none.
 struct machine_position {
@@ -378,6 +401,10 @@ constexpr void warn_of_ignored_store() {
         QUORATE_WARN_IF_DECLARED(M, loads_in_place,
                                  "state_machine: loads_in_place is ignored; it must be public "
                                  "static constexpr bool");
+    if constexpr (!requires { typename std::bool_constant<M::resumes_after_stop>; })
+        QUORATE_WARN_IF_DECLARED(M, resumes_after_stop,
+                                 "state_machine: resumes_after_stop is ignored; it must be public "
+                                 "static constexpr bool");
     if constexpr (in_place_machine<M> && !has_state_digest<M>)
         QUORATE_WARN_IF_PUBLIC(M, state_digest,
                                "state_machine: state_digest is ignored; it must be public "
@@ -405,6 +432,11 @@ consteval bool check_state() {
     static_assert(!in_place_machine<M> || !durable_machine<M> || syncing_machine<M>,
                   "state_machine: a durable machine that loads in place needs std::uint64_t "
                   "sync_commits() const");
+    if constexpr (requires { requires M::resumes_after_stop; })
+        static_assert(resuming_machine<M> && !durable_machine<M>,
+                      "state_machine: resumes_after_stop needs loads_in_place, void "
+                      "sync_with_token(std::string const&) and std::string stored_token() const, "
+                      "and no commit or position");
     warn_of_ignored_store<M>();
     static_assert(snapshottable_machine<M> || saves_fields<M> || saves_files<M>,
                   "state_machine: needs void save(writer&) const and void load(reader&); only an "
@@ -656,6 +688,14 @@ concept applies_in_two_steps =
         m.begin_apply(commands, entry_place{}, signal);
         M::batch_max;
     };
+
+/// The plain form of a `resuming_machine`. `suspend(token, out)` syncs the store, and writes what
+/// the wrappers keep in memory. `resume(in)` reads that.
+template <class M>
+concept suspends = requires(M& m, writer& out, reader& in) {
+    m.suspend(std::string{}, out);
+    m.resume(in);
+};
 
 /// Commits as a node does, whether the machine keeps `payload_bytes` or not.
 template <class M>

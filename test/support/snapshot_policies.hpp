@@ -32,6 +32,7 @@ struct refusing_snapshots : quorate::snapshot_stores::memory {
     }
     quorate::failure refuses;
     quorate::failure unreadable;  ///< once
+    bool claims_volatile = false;
 };
 
 /// A node's view of such a store.
@@ -45,6 +46,7 @@ public:
 
     explicit kept_snapshots(options const& o) : store_{*o.kept} {}
 
+    bool is_volatile() const { return store_.claims_volatile; }
     auto open() { return store_.open(); }
     auto list() const { return store_.list(); }
     auto pin(quorate::snapshot_id const& id, source& out) { return store_.pin(id, out); }

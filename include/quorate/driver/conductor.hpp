@@ -157,6 +157,10 @@ public:
         says_.tell(life_.state(), identity_, {});
         warn(snapshots_.files_warning());
         if (snapshots_.keeps_log()) tell(log_retention::warning);
+        if (machine_.traits().resumes && !snapshots_.history())
+            warn(
+                "resumes_after_stop has no effect, because this node has no directory in which to "
+                "record a stop; set node_options::snapshots.directory");
         if (machine_.hosted().loses_settings())
             warn(
                 "the state machine that was passed to this node has no fresh(), so a snapshot is "
@@ -243,6 +247,7 @@ public:
 
     /// Blocks, where the log is about to be opened. A host chooses the stores of its replicas.
     [[gnu::cold]] void prepare(open_request& request) {
+        if (auto* const history = snapshots_.history()) history->begin_start(request.fresh);
         if (has_list() && pilot_->close_to_reopen(*pilot_)) return;
         if (!is_hosted && identity_.may_bootstrap() && !options_.witness)
             request.fresh =
@@ -250,31 +255,33 @@ public:
     }
     /// Blocks, where the log was opened. Compares the types with their record, loads the newest
     /// snapshot that the log reaches, and checks that this program can decode the log's commands.
+    /// If `listen_before_load` then returns true, it must be called once more.
     [[gnu::cold]] void check_store(disk_answer& a, type_record_of<Policies>& types) {
-        a.unusable = identity_.check_role(a.log.identity, options_.witness);
-        if (a.unusable) return;
         cluster_id given_up;
-        if (has_list() && !pilot_->read_origin(*pilot_, a, types, given_up)) return;
-        a.unusable = guarded("the file policy", [&] { return types.open(a.log.identity.store); });
-        if (a.unusable) return;
-        a.unusable = snapshots_.restore(a.log, given_up);
-        if (auto const& base = snapshots_.anew()) disk_.begin_anew(*base);
-        if (a.bad || a.unusable) return;
-        // A host starts thousands of replicas, and gives each database a new directory.
-        bool const is_examined = !is_hosted || (!a.log.last && machine_.traits().state);
-        if (is_examined && !snapshots_.restored_index() && !a.log.base.index)
-            a.unusable = examine_initial_state(
-                machine_.hosted(), a.log, {imports(), options_.replace_data || given_up, is_hosted},
-                initial_.get_or_make());
-        else initial_.reset();
-        // Commands that need not be applied again are checked only if there is no record.
-        auto const applied = std::max(a.log.base.index, snapshots_.restored_index());
-        auto bad = guarded("the log store", [&] {
-            return scan_commands(disk_.store(), types.has_matched() ? applied : a.log.base.index,
-                                 a.log.last, {machine_.traits(), applied}, preview_,
-                                 says_.board().opening());
-        });
-        if (bad) scan_failure_.get_or_make(std::move(bad));
+        bool const has_listened = std::exchange(awaits_port_, false);
+        bool const may_load = has_listened ? !a.unusable : check_log(a, types, given_up);
+        // A start that fails for its port or its options must leave the program's store alone.
+        awaits_port_ = !is_hosted && may_load && !has_port_ && !given_up &&
+                       machine_.traits().loads_in_place && a.log.last && a.log.identity.cluster;
+        if (awaits_port_) return;
+        if (may_load) load_state(a, types, given_up);
+        auto* const history = snapshots_.history();
+        if (!history || a.bad) return;
+        bool const runs = may_load && !a.unusable && !scan_failure_;
+        auto const text = history->warning(
+            history->end_start(a.log, runs, runs && snapshots_.has_restored_state()));
+        if (!text.empty()) a.log.note += (a.log.note.empty() ? "" : "; ") + text;
+    }
+    /// True if `check_store` has yet to load the machine (rule: listening-precedes-loading).
+    [[gnu::cold]] bool listen_before_load(disk_answer& a) {
+        if (is_hosted || !awaits_port_) return false;
+        a.unusable = is_open() ? identity_.check_configurations(a.log)
+                               : failure{errc::cancelled, "the node was stopped"};
+        if (a.unusable) return true;
+        if (has_list()) pilot_->asks_first(*pilot_, a.log);  // it only reads the origin here
+        identity_.read(a.log);
+        a.unusable = open_port();
+        return true;
     }
     [[gnu::cold]] void on_opened(disk_answer a) {
         if (!is_open()) return advance(a.bad ? event::not_opened : event::opened_in_vain);
@@ -446,6 +453,39 @@ private:
         if (has_list()) pilot_->on_bound(*pilot_);
     }
 
+    // ---- the two halves of `check_store`
+
+    /// False if no state is to be loaded.
+    [[gnu::cold]] bool check_log(disk_answer& a, type_record_of<Policies>& types,
+                                 cluster_id& given_up) {
+        a.unusable = identity_.check_role(a.log.identity, options_.witness);
+        if (a.unusable) return false;
+        if (has_list() && !pilot_->read_origin(*pilot_, a, types, given_up)) return false;
+        a.unusable = guarded("the file policy", [&] { return types.open(a.log.identity.store); });
+        return !a.unusable;
+    }
+    [[gnu::cold]] void load_state(disk_answer& a, type_record_of<Policies>& types,
+                                  cluster_id given_up) {
+        a.unusable = snapshots_.restore(a.log, given_up);
+        if (auto const& base = snapshots_.anew()) disk_.begin_anew(*base);
+        if (a.bad || a.unusable) return;
+        // A host starts thousands of replicas, and gives each database a new directory.
+        bool const is_examined = !is_hosted || (!a.log.last && machine_.traits().state);
+        if (is_examined && !snapshots_.restored_index() && !a.log.base.index)
+            a.unusable = examine_initial_state(
+                machine_.hosted(), a.log, {imports(), options_.replace_data || given_up, is_hosted},
+                initial_.get_or_make());
+        else initial_.reset();
+        // Commands that need not be applied again are checked only if there is no record.
+        auto const applied = std::max(a.log.base.index, snapshots_.restored_index());
+        auto bad = guarded("the log store", [&] {
+            return scan_commands(disk_.store(), types.has_matched() ? applied : a.log.base.index,
+                                 a.log.last, {machine_.traits(), applied}, preview_,
+                                 says_.board().opening());
+        });
+        if (bad) scan_failure_.get_or_make(std::move(bad));
+    }
+
     // ---- data that the machine has before the log (rule: initial-states-agree)
 
     /// A store that outlives its process needs a snapshot to start from, even if it is empty.
@@ -556,11 +596,15 @@ private:
         if (!machine_.traits().is_durable) preview_.attach(request, machine_.traits());
         disk_.want_open(request);
     }
-    [[gnu::cold]] void listen() {
+    [[gnu::cold]] failure open_port() {
+        has_port_ = true;
         auto bad = network_.listen(link_.strand(), options_.transport, introduction(),
                                    std::move(options_.addresses));
-        if (!bad) bad = identity_.listens_at(network_.local_address());
-        if (bad) return pump_.fail(std::move(bad));
+        return bad ? bad : identity_.listens_at(network_.local_address());
+    }
+    [[gnu::cold]] void listen() {
+        if (has_port_) introduce();
+        else if (!passes(open_port())) return;
         auto report = identity_.take_report();
         if (life_.at() == stage::unnamed) report.text += "; it listens at " + identity_.address();
         inform(report.text);
@@ -686,6 +730,9 @@ private:
     snapshots<Policies, network_type>& snapshots_;
     lifecycle life_;
     bool has_list_ = false;  ///< the start is automatic; only then may the disk use `pilot_`
+    // These two change only while the disk has no job, or in that job.
+    bool has_port_ = false;
+    bool awaits_port_ = false;
     identity<rules_of<Policies>> identity_;
     call_waiters calls_;
     command_preview preview_;                 ///< belongs to the disk while the store opens

@@ -138,14 +138,18 @@ public:
             .configurations = decode_configurations<Rules>(log.configurations, bad),
             .joined = log.joined,
             .commit = log.commit};
-        auto const level =
-            from.configurations.empty() ? 0 : from.configurations.back().value.era.level;
-        if (!levels::supports(level_most_, level) && !is_witness(self_.store) && !bad)
-            bad = {errc::wrong_policies, levels::too_old_text("this program", level_most_, level)};
+        if (!bad && !is_witness(self_.store)) bad = check_level(from.configurations);
         if (call_ != start_call::bootstrap || from.configurations.empty()) return from;
         auto const differs = differences(bootstrapping_->plan(), from.configurations.back().value);
         if (!differs.empty()) report_->text += "; the bootstrap list differs: " + differs;
         return from;
+    }
+
+    /// What `restore` would say of a server's log.
+    [[gnu::cold]] failure check_configurations(recovered_log const& log) const {
+        failure bad;
+        auto const all = decode_configurations<Rules>(log.configurations, bad);
+        return bad ? bad : check_level(all);
     }
 
     /// The addresses for clients and tools that it announces in handshakes.
@@ -249,6 +253,12 @@ public:
     }
 
 private:
+    failure check_level(auto const& configurations) const {
+        auto const level = configurations.empty() ? 0 : configurations.back().value.era.level;
+        if (levels::supports(level_most_, level)) return {};
+        return {errc::wrong_policies, levels::too_old_text("this program", level_most_, level)};
+    }
+
     core::on_demand<bootstrap_attempt<quorum>> bootstrapping_;
     std::string first_members_;             ///< its text, after `end_start`
     core::on_demand<start_report> report_;  ///< from `read` until `take_report`

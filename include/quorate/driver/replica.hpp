@@ -272,6 +272,8 @@ public:
         if (which == lane::machine)
             return options_.machine || machine.defers || machine.loads_in_place;
         if (!machine.loads_in_place) return false;
+        if (which == lane::disk && disk_use_ == disk_use::history)
+            return snapshots_.history()->uses_machine();
         if (which == lane::disk) return disk_.call() == disk_call::open;
         return which == lane::save && snapshots_.uses_machine();
     }
@@ -330,7 +332,7 @@ private:
     using network_type = network_of<Policies>;
     using pump_type = pump<Policies, network_type>;
     /// What the job of the disk lane is doing.
-    enum class disk_use : std::uint8_t { none, log, types, origin, space };
+    enum class disk_use : std::uint8_t { none, log, load, types, origin, history, space };
     static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
     static constexpr bool measures_disk = log_stores::measuring_log<store_type>;
     struct unmeasured_space {
@@ -589,7 +591,11 @@ private:
             writes->applied(machine_.results(), raft.self(), network_);
         auto const unneeded =
             is_hosted || waiters_.watchers.were_used() ? log_index{} : raft.held_by_all();
-        if (auto bad = machine_.end(waiters_.reads_if_any(), unneeded)) pump_.fail(std::move(bad));
+        bool const is_abandoned = machine_.is_suspended();
+        auto bad = machine_.end(waiters_.reads_if_any(), unneeded);
+        if (auto* const history = snapshots_.history())
+            history->on_turn(!bad && !is_abandoned, before != machine_.applied());
+        if (bad) pump_.fail(std::move(bad));
         pump_.on_applied(machine_.applied());
         if (is_open() && before < machine_.time().last_fired()) pump_.flush_commit();
         waiters_.tell_watchers(raft);
@@ -683,15 +689,30 @@ private:
         if (conductor_.is_closing() && (machine_.is_busy() || snapshots_.is_busy())) return false;
         if (conductor_.is_closing() && machine_.is_checking()) return false;
         if (disk_use_ != disk_use::none) return false;
-        if (must_record_types()) disk_use_ = disk_use::types;
+        if (std::exchange(is_load_due_, false)) disk_use_ = disk_use::load;
+        else if (must_record_types()) disk_use_ = disk_use::types;
+        else if (begin_recording_run()) disk_use_ = disk_use::history;
         else if (conductor_.begin_saving_origin()) disk_use_ = disk_use::origin;
         else if (begin_measuring()) disk_use_ = disk_use::space;
         else if (disk_.begin(static_cast<bool>(pump_.bad()), pump_.now()))
             disk_use_ = disk_use::log;
         return disk_use_ != disk_use::none;
     }
+    bool begin_recording_run() {
+        auto* const history = snapshots_.history();
+        if (!history || disk_.call() == disk_call::open) return false;
+        if (conductor_.is_closing()) {
+            auto const at = machine_.applied();
+            auto const term = pump_.raft() && at ? pump_.raft()->term_at(at) : std::nullopt;
+            history->on_stop(term && machine_.is_free() ? log_id{*term, at} : log_id{},
+                             machine_.past().payload_bytes);
+        }
+        return history->begin_job();
+    }
     /// Blocks.
     void run_disk() {
+        if (auto* const history = snapshots_.history(); history && disk_use_ == disk_use::history)
+            return history->run_job(machine_.hosted());
         if (disk_use_ == disk_use::origin) return conductor_.save_origin(types_);
         if constexpr (measures_disk)
             if (disk_use_ == disk_use::space)
@@ -701,8 +722,10 @@ private:
                 types_failure_.get_or_make(std::move(bad));
             return;
         }
-        if (auto* const request = disk_.opening()) conductor_.prepare(*request);
-        disk_.run();
+        if (disk_use_ == disk_use::log) {
+            if (auto* const request = disk_.opening()) conductor_.prepare(*request);
+            disk_.run();
+        }
         if constexpr (log_stores::log_sharer<store_type>)
             if (closes_database()) machine_.hosted().destroy();
         if (auto* const opened = disk_.opened()) conductor_.check_store(*opened, types_);
@@ -712,6 +735,12 @@ private:
         if (done == disk_use::types) return end_types();
         if (done == disk_use::origin) return conductor_.end_saving_origin();
         if (done == disk_use::space) return end_measuring();
+        if (auto* const history = snapshots_.history(); history && done == disk_use::history) {
+            if (auto text = history->end_job(); !text.empty()) says_.warn(std::move(text));
+            return;
+        }
+        if (auto* const opened = disk_.opened()) is_load_due_ = conductor_.listen_before_load(*opened);
+        if (is_load_due_) return;
         bool const was_short = disk_.is_short();
         if (disk_.put_off(pump_.now())) {
             if (!was_short) conductor_.tell(disk_.shortage() + "; retrying until it succeeds");
@@ -883,6 +912,7 @@ private:
     instant abandons_turn_at_ = instant::max();
     std::uint64_t upkeep_at_ = 0;  ///< upkeep is due when `handled_bytes()` reaches this
     disk_use disk_use_ = disk_use::none;
+    bool is_load_due_ = false;  ///< the log is open, and its call has not ended
     bool is_routine_ = false;
     bool is_suspended_ = false;  ///< the turn waits for a deferred `apply`, and has no job
 };

@@ -26,6 +26,7 @@
 #include <quorate/types.hpp>
 #include <span>
 #include <stdexcept>
+#include <string>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -330,6 +331,23 @@ public:
         requires durable_machine<M> && requires(M const& m) { m.payload_bytes(); }
     {
         return machine_.payload_bytes();
+    }
+    /// See machines::suspends.
+    void suspend(std::string const& token, writer& out)
+        requires resuming_machine<M>
+    {
+        machine_.sync_with_token(token);
+        out.u32(clock_.version());
+        clock_.save(out);
+    }
+    void resume(reader& in)
+        requires resuming_machine<M>
+    {
+        [[maybe_unused]] auto const version = in.u32();
+        if constexpr (is_timed) {
+            clock_.load(in, version);
+            if (in.ok()) clock_.tell(machine_);
+        }
     }
     void put_session_record(std::uint32_t key, bytes_view value)
         requires requires(M& m) { m.put_session_record(key, value); }

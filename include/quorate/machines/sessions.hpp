@@ -509,6 +509,20 @@ public:
         return machine_.payload_bytes();
     }
 
+    /// See machines::suspends.
+    void suspend(std::string const& token, writer& out)
+        requires machines::suspends<wrapped>
+    {
+        table_.save(out, form::windowed);
+        machine_.suspend(token, out);
+    }
+    void resume(reader& in)
+        requires machines::suspends<wrapped>
+    {
+        table_.load(in);
+        machine_.resume(in);
+    }
+
     void save(writer& out) const {
         check_records();
         save(out, has_sessions_, saved_form(), table_, machine_);

@@ -133,6 +133,7 @@ struct test_transport {
         bool const* may_dial = nullptr;  ///< null: it may
         bool const* is_old = nullptr;    ///< it says no more than protocol version 2
         bool knows_witnesses = true;
+        bool knows_state_types = true;
         std::function<void(quorate::parcel&)> on_send{};  ///< sees each parcel, and may change it
     };
     template <class Executor, class Receiver>
@@ -143,13 +144,16 @@ struct test_transport {
               may_dial{o.may_dial},
               is_old{o.is_old},
               knows_witnesses{o.knows_witnesses},
+              knows_state_types{o.knows_state_types},
               on_send{o.on_send} {}
         quorate::failure listen(quorate::local_identity self) {
             self.knows_witnesses = knows_witnesses;
+            self.knows_state_types = knows_state_types;
             return base::listen(self);
         }
         void introduce(quorate::local_identity self) {
             self.knows_witnesses = knows_witnesses;
+            self.knows_state_types = knows_state_types;
             base::introduce(self);
         }
         bool send(quorate::parcel&& p) {
@@ -175,6 +179,7 @@ struct test_transport {
         bool const* may_dial;
         bool const* is_old;
         bool knows_witnesses;
+        bool knows_state_types;
         std::function<void(quorate::parcel&)> on_send;
         std::map<quorate::node_id, std::string> later;
     };

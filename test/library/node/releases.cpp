@@ -48,6 +48,7 @@ struct save_hooks {
 
 /// The third release. Snapshots save what it freezes, so only a reset calls its own `save`.
 struct hooked_queue : third {
+    static constexpr bool loads_in_place = false;
     struct frozen {
         void save(quorate::writer& out) const {
             if (hooks->in_snapshot) std::exchange(hooks->in_snapshot, {})();

@@ -69,6 +69,12 @@ struct damage_functions {
     std::uint64_t (*check)(void*) = nullptr;
 };
 
+/// The calls of a `resuming_machine`, likewise.
+struct resume_functions {
+    void (*suspend)(void*, std::string const& token, writer&) = nullptr;
+    bool (*resume)(void*, std::string const& token, reader&) = nullptr;
+};
+
 /// A machine at work; beside it what is saved of it, and the machine that a snapshot is loaded
 /// into. The two of them are touched where blocking jobs run.
 template <class Machine, class Factory>
@@ -101,9 +107,10 @@ public:
     data_presence find_data(std::optional<state_summary>& summary, bool may_compare) {
         return driver::find_data(machines::unwrapped(at_work_.machine()), summary, may_compare);
     }
-    std::uint64_t state_digest() {
+    /// `of_loaded`: of the machine that `load` has used.
+    std::uint64_t state_digest([[maybe_unused]] bool of_loaded) {
         if constexpr (machines::has_state_digest<own>)
-            return machines::unwrapped(at_work_.machine()).state_digest();
+            return machines::unwrapped(of_loaded ? loaded() : at_work_.machine()).state_digest();
         else return 0;
     }
     /// What made that state; 0: it is not known.
@@ -132,6 +139,18 @@ public:
         if constexpr (self_checking_machine<own>)
             calls.check = [](void* room) { return own_machine(room).check_storage(); };
         return calls;
+    }
+    static constexpr resume_functions resume_calls() {
+        if constexpr (resuming_machine<own>)
+            return {[](void* room, std::string const& token, writer& out) {
+                        static_cast<machine_room*>(room)->at_work_.machine().suspend(token, out);
+                    },
+                    [](void* room, std::string const& token, reader& in) {
+                        if (own_machine(room).stored_token() != token) return false;
+                        static_cast<machine_room*>(room)->at_work_.machine().resume(in);
+                        return in.done();
+                    }};
+        else return {};
     }
     void freeze() { frozen_.take(at_work_.machine()); }
     failure save(writer& out) {
@@ -268,6 +287,7 @@ public:
             .use_level = [](void*, std::uint32_t) {},
             .sync_commits = nullptr,
             .damage = {},
+            .stops = {},
             .summary = [](void*) { return std::optional<state_summary>{}; },
             .find_data = [](void*, std::optional<state_summary>&,
                             bool) { return data_presence::none; },
@@ -322,10 +342,25 @@ public:
                                 "it an empty scratch store"})};
     }
     /// Leaves `digest` as it is if the machine has none.
-    failure state_digest(std::uint64_t& digest) {
+    failure state_digest(std::uint64_t& digest, bool of_loaded = false) {
         if (!traits().has_digest) return {};
         return call_machine([] { return "computed its state_digest"; },
-                            [&] { digest = call_->state_digest(room_.get()); });
+                            [&] { digest = call_->state_digest(room_.get(), of_loaded); });
+    }
+    /// See machines::suspends. Precondition of both: `traits().resumes`.
+    failure sync_with_token(std::string const& token, writer& wrappers) {
+        assert(traits().resumes);
+        return call_machine([] { return "synced its store for a stop"; },
+                            [&] { call_->stops.suspend(room_.get(), token, wrappers); });
+    }
+    /// False if the store has another token, or a call fails. A snapshot must be loaded then.
+    bool resume(std::string const& token, reader& wrappers) {
+        assert(traits().resumes);
+        bool has_resumed = false;
+        static_cast<void>(
+            call_machine([] { return ""; },
+                         [&] { has_resumed = call_->stops.resume(room_.get(), token, wrappers); }));
+        return has_resumed;
     }
     failure freeze() {
         return call_machine([] { return "copied its state for a snapshot (freeze)"; },
@@ -404,9 +439,10 @@ private:
         void (*use_level)(void*, std::uint32_t);
         std::uint64_t (*sync_commits)(void*);
         damage_functions damage;
+        resume_functions stops;
         std::optional<state_summary> (*summary)(void*);
         data_presence (*find_data)(void*, std::optional<state_summary>&, bool);
-        std::uint64_t (*state_digest)(void*);
+        std::uint64_t (*state_digest)(void*, bool);
     };
     hosted_machine(void* room, functions const& table)
         : room_{room, table.destroy}, call_{&table}, has_database_{table.traits.is_durable} {}
@@ -447,12 +483,13 @@ private:
                             std::uint32_t level) { static_cast<room*>(r)->use_level(level); },
             .sync_commits = room::sync_function(),
             .damage = room::damage_calls(),
+            .stops = room::resume_calls(),
             .summary = [](void* r) { return static_cast<room*>(r)->summary(); },
             .find_data =
                 [](void* r, std::optional<state_summary>& own, bool may_compare) {
                     return static_cast<room*>(r)->find_data(own, may_compare);
                 },
-            .state_digest = [](void* r) { return static_cast<room*>(r)->state_digest(); }};
+            .state_digest = [](void* r, bool of_loaded) { return static_cast<room*>(r)->state_digest(of_loaded); }};
         return hosted_machine{new room{std::move(machine), std::move(factory), loses_settings},
                               table};
     }

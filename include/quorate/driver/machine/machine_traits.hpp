@@ -127,6 +127,7 @@ struct machine_traits {
     snapshot_stores::system_range_functions const* linking;
     std::uint32_t own_version;  ///< see `state_summary::version`
     bool loads_in_place;        ///< see `in_place_machine`
+    bool resumes;               ///< see `resuming_machine`
     bool keeps_two_copies;      ///< a host stores both its database and regular snapshots
     bool should_load_in_place;  ///< see machines::should_load_in_place
     bool pauses_for_loads;      ///< nothing says that a second machine has a state of its own
@@ -322,11 +323,13 @@ constexpr machine_traits traits_of() {
     traits.state = state_outline<Machine>();
     static_assert(
         in_place_machine<Machine> == in_place_machine<own> &&
+            (!resuming_machine<own> || machines::suspends<Machine>) &&
             (!deferring_machine<own> || machines::applies_in_two_steps<Machine>),
         "state_machine: only sessions<> can wrap a machine that loads in place or takes a "
         "turn_done");
     traits.own_version = machines::version_of<machines::unwrapped_type<Machine>>();
     traits.loads_in_place = in_place_machine<own>;
+    traits.resumes = resuming_machine<own>;
     traits.keeps_two_copies = durable_machine<Machine> && !syncing_machine<Machine>;
     traits.should_load_in_place = machines::should_load_in_place<own>;
     traits.pauses_for_loads =

@@ -3,6 +3,8 @@
 #ifndef QUORATE_DRIVER_SNAPSHOTS_IN_PLACE_LOAD_HPP
 #define QUORATE_DRIVER_SNAPSHOTS_IN_PLACE_LOAD_HPP
 
+#include <optional>
+#include <quorate/core/effects.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
@@ -10,6 +12,7 @@
 #include <quorate/snapshot_store.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
+#include <string>
 #include <utility>
 
 // Hides macros of other libraries from this header.
@@ -21,12 +24,17 @@ namespace quorate::inline v1::driver {
 /// of the lane `save`, so no save runs beside it.
 class in_place_load {
 public:
-    in_place_load(snapshot_id const& what, node_id from, log_index applied)
+    in_place_load(snapshot_id const& what, member_id from, log_index applied)
         : what_{what}, from_{from}, applied_{applied} {}
 
     /// How far the machine had come before.
     log_index applied() const { return applied_; }
     bool runs() const { return runs_; }
+    /// After `run`: the sender and the snapshot, if the loaded state has another digest.
+    std::optional<core::fetch_request> rejected() const {
+        if (difference_.empty()) return std::nullopt;
+        return core::fetch_request{from_, what_};
+    }
 
     /// True once. The store is not touched until a start would load this snapshot, too.
     bool begin(log_index stable) { return what_.at.index <= stable && !std::exchange(runs_, true); }
@@ -34,8 +42,9 @@ public:
     template <class Shelf>
     [[gnu::cold]] void run(Shelf& shelf, hosted_machine& machine) {
         work_progress unstoppable;
-        failed_ =
-            guarded("the snapshot store", [&] { return shelf.load(what_, machine, unstoppable); });
+        failed_ = guarded("the snapshot store", [&] {
+            return shelf.load_and_compare(what_, machine, unstoppable, difference_);
+        });
     }
     /// Lets the machine continue, or stops the node.
     template <class Pump, class Lane, class Announcer>
@@ -44,15 +53,17 @@ public:
             return pump.fail(
                 {failed_.code, failed_.text + "; the next start loads the snapshot again"});
         machine.await_state(false);
-        announcer.tell(events::snapshot_installed{what_.at, from_});
+        announcer.tell(events::snapshot_installed{what_.at, from_.id});
     }
 
 private:
     snapshot_id what_;
-    node_id from_;
+    member_id from_;
     log_index applied_;
     bool runs_ = false;
-    failure failed_;  ///< belongs to the job
+    // These belong to the job.
+    failure failed_;
+    std::string difference_;
 };
 
 }  // namespace quorate::inline v1::driver

@@ -25,6 +25,7 @@
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -231,6 +232,8 @@ public:
         assert(loaded());
         return now_->stored;
     }
+    /// The last snapshot whose state had another digest after its load. It is not in the store.
+    snapshot_id rejected() const { return !is_busy() && rejected_ ? *rejected_ : snapshot_id{}; }
     /// The core has decided about that machine.
     void settled() { wanted_.reset(); }
 
@@ -330,13 +333,21 @@ private:
             if (auto f = shelf_.use([&](store_type& s) { return s.finish(t.draft).second; }))
                 return f;
         // A machine that loads in place does so after the installation. New chunks are verified.
-        auto bad = !machine.traits().loads_in_place ? shelf_.load(t.stored, machine, loading_)
-                   : t.is_whole                     ? shelf_.verify(t.stored, loading_, true)
-                                                    : failure{};
+        bool const is_in_place = machine.traits().loads_in_place;
+        std::string difference;
+        auto bad = !is_in_place ? shelf_.load_and_compare(t.stored, machine, loading_, difference)
+                   : t.is_whole ? shelf_.verify(t.stored, loading_, true)
+                                : failure{};
+        if (!bad && is_in_place) bad = shelf_.note_received(*t.head, machine.traits());
+        if (!difference.empty()) {
+            rejected_.get_or_make() = t.stored;
+            // A database has committed that state. No log has this entry, so no start will use it.
+            static_cast<void>(machine.keep_loaded({term{}, log_index{1}}, 0));
+        }
         if (machine.traits().is_durable && t.stored.digest.bytes <= loading_.bytes)
             committed_ = std::max(committed_, t.stored.at.index);
         // One that was here before and is damaged would be found again. It must come anew.
-        if (bad.code == errc::store_corrupt)
+        if (bad.code == errc::store_corrupt || !difference.empty())
             static_cast<void>(shelf_.use([&](store_type& s) { return s.remove(t.stored); }));
         return bad;
     }
@@ -345,6 +356,7 @@ private:
     core::on_demand<core::fetch_request> wanted_;
     core::on_demand<transfer> now_;
     core::on_demand<failure> failed_;
+    core::on_demand<snapshot_id> rejected_;  ///< belongs to the job
     work_progress loading_;
     load_guard guard_;
     kept_snapshots kept_;

@@ -14,6 +14,8 @@
 #include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
+#include <quorate/driver/snapshots/state_digest.hpp>
+#include <quorate/driver/store_history.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
@@ -56,6 +58,9 @@ public:
     explicit snapshot_shelf(typename store_type::options const& o) : store_{o} {}
     explicit snapshot_shelf(typename store_type::options&& o) : store_{std::move(o)} {}
 
+    /// Starts and loads consult this history from now on. It must outlive those calls.
+    void attach(store_history& history) { history_ = &history; }
+
     /// Calls f(store). Its calls come one at a time, as the contract wants it.
     template <class F>
     auto use(F f) {
@@ -92,8 +97,15 @@ public:
         if (log.joined != in_repair) std::erase_if(usable, is_beyond);
         else std::erase_if(usable, [&](auto const& id) { return id.at.index < log.base.index; });
         if (auto f = machine.open(log.identity.store)) return f;
-        auto own = machine.position();
+        found_state state{machine.position(), machine.payload_bytes()};
+        auto& own = state.position;
         if (replace_data && own.store != log.identity.store) own = {};
+        bool const has_position{own.at.index};
+        if (history()) {
+            auto const reached = std::find_if_not(usable.rbegin(), usable.rend(), is_beyond);
+            auto const newest = reached == usable.rend() ? log_index{} : reached->at.index;
+            if (auto f = history_->review(machine, log, newest, replace_data, state)) return f;
+        }
         bool has_lost = false;
         if (own.at.index) {
             if (own.store != log.identity.store) return foreign(own, log);
@@ -101,7 +113,7 @@ public:
                 if (found.is_damaged && machine.traits().linking) return shared_damage(found.note);
                 std::erase_if(usable, is_beyond);
                 if (auto f = verify_next_base(usable, machine, progress, log)) return f;
-                return go_on(own.at.index, machine.payload_bytes(), usable);
+                return go_on(own.at.index, state.payload_bytes, usable);
             }
             auto const all = store_.list();
             auto const received = std::ranges::find(all, own.at, &snapshot_id::at);
@@ -120,7 +132,7 @@ public:
         if (auto f = load_newest(usable, machine, progress, log, seen)) return f;
         start_->has_found_damage = seen.damaged;
         // A state that the log does not reach must not get the log from its beginning.
-        bool const is_useless = own.at.index && !out.newest.at.index;
+        bool const is_useless = has_position && !out.newest.at.index;
         if (is_useless) machine.renew();
         if (out.newest.at.index || is_useless) machine.replace();
         machine.discard();
@@ -147,6 +159,8 @@ public:
     kept_snapshots const& restored() const { return start_->restored; }
     /// Was a damaged snapshot found at the start? Another one must take its place.
     bool has_found_damage() const { return start_->has_found_damage; }
+    /// Why the loaded state is not the saved one; empty if it is, or if that is not known.
+    std::string const& difference() const { return start_->difference; }
     /// The log can go on if it begins anew behind this, and the node gets the rest from the others
     /// (rule: lost-log-has-no-vote). Nothing if it goes on as it is, or cannot.
     std::optional<log_base> const& anew() const { return start_->anew; }
@@ -183,6 +197,29 @@ public:
             start_->loaded_payload_bytes = from.head().payload_bytes;
         }
         return driver::load(machine, from, progress);
+    }
+    /// The same, and then compares the digest (rule: loads-match-the-digest). If that differs, it
+    /// sets `difference`, and fails unless this is a start with a snapshot that has been trusted.
+    failure load_and_compare(snapshot_id const& id, hosted_machine& machine,
+                             work_progress& progress, std::string& difference,
+                             recovered_log const* log = nullptr) {
+        bool const is_recorded = history() && machine.traits().loads_in_place;
+        if (is_recorded) history_->before_load();
+        if (auto f = load(id, machine, progress, log)) return f;
+        if (machine.traits().has_digest) {
+            typename store_type::source from;
+            if (auto f = use([&](store_type& s) { return s.pin(id, from); })) return f;
+            difference = digest_difference(machine, from.head());
+        }
+        if (!difference.empty() && (!log || (is_recorded && history_->is_unchecked(id.at.index))))
+            return {errc::machine_failed, difference + refused_state_advice};
+        if (is_recorded) history_->after_load(id.at.index);
+        return {};
+    }
+    /// A received snapshot is whole, and may replace the log before it is loaded in place.
+    failure note_received(snapshot_head const& head, machine_traits const& machine) {
+        if (!history() || !expected_digest(machine, head)) return {};
+        return history_->on_received(head.base.at.index);
     }
     /// Reads the whole snapshot, and fails if it is damaged, or if `progress` must end.
     failure verify(snapshot_id const& id, work_progress& progress, bool counts_bytes) {
@@ -271,6 +308,7 @@ private:
         log_index held;
         std::uint64_t held_payload_bytes = 0;
         bool has_found_damage = false;
+        std::string difference;
         snapshot_id interrupted;
         snapshot_head interrupted_head;
     };
@@ -304,8 +342,13 @@ private:
             // A store is overwritten only by an intact snapshot, and then completely.
             bool const is_in_place = machine.traits().loads_in_place;
             work_progress unstoppable;
+            if (is_in_place && history())
+                if (auto f = history_->check_loadable(id.at.index)) return f;
             auto why = is_in_place ? verify(id, progress, true) : failure{};
-            if (!why) why = load(id, machine, is_in_place ? unstoppable : progress, &log);
+            if (!why)
+                why = load_and_compare(id, machine, is_in_place ? unstoppable : progress,
+                                       start_->difference, &log);
+            if (why && !start_->difference.empty()) return why;
             if (is_in_place && why.code == errc::machine_failed && usable.empty()) return why;
             if (why.code == errc::wrong_policies) return why;
             if (why && (why.code == errc::store_shortage || progress.must_end)) return why;
@@ -415,6 +458,8 @@ private:
             return is_whole || (goes(id) && !store_.remove(id));
         });
     }
+    /// Always null on a host, whose engine then has no code for it.
+    store_history* history() const { return queues_snapshot_jobs<Policies> ? nullptr : history_; }
     static void add(std::string& note, std::string const& more) {
         note += (note.empty() ? "" : "; ") + more;
     }
@@ -422,6 +467,7 @@ private:
     std::mutex guard_;  ///< protects store_ and parts_
     store_type store_;
     std::vector<snapshot_id> parts_;      ///< which the store may hold
+    store_history* history_ = nullptr;
     core::on_demand<restoration> start_;  ///< from `restore` until `end_start`
 };
 

@@ -23,6 +23,7 @@
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
+#include <quorate/driver/run_file.hpp>
 #include <quorate/driver/snapshots/early_compaction.hpp>
 #include <quorate/driver/snapshots/in_place_load.hpp>
 #include <quorate/driver/snapshots/log_retention.hpp>
@@ -35,8 +36,10 @@
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/snapshots/snapshot_space.hpp>
 #include <quorate/driver/snapshots/state_comparison.hpp>
+#include <quorate/driver/snapshots/state_digest.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/snapshots/sync_schedule.hpp>
+#include <quorate/driver/store_history.hpp>
 #include <quorate/driver/waiters/snapshot_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/errc.hpp>
@@ -79,12 +82,14 @@ public:
           machine_{machine},
           files_warning_{driver::file_policy_warning(options)},
           is_separate_{driver::has_separate_snapshots(options)},
+          history_{make_history(options, machine.traits())},
           shelf_{std::move(options.snapshots)},
           // The entries of a witness are small, and its snapshots are empty.
           schedule_{options.witness ? options.snapshot_log_bytes / 32 + 1
                                     : options.snapshot_log_bytes},
           space_{options.core.election_timeout},
           receiver_{shelf_, options.witness} {
+        if (history()) shelf_.attach(*history_);
         if constexpr (!is_hosted)
             retention_ = shelf_.use([&](auto const& store) {
                 return log_retention::of<typename Policies::log_store>(store,
@@ -113,6 +118,10 @@ public:
         });
     }
     char const* files_warning() const { return files_warning_; }
+    /// Null unless the machine has a store of its own, and the node a directory.
+    store_history* history() const { return !is_hosted && history_ ? &*history_ : nullptr; }
+    /// After `restore`: whether the machine has a state of this log.
+    bool has_restored_state() const { return restored_index() || shelf_.interrupted().at.index; }
     bool keeps_log() const { return !is_hosted && !database_ && retention_.keeps_log(); }
     /// Warns if not.
     bool may_replace_log() {
@@ -135,6 +144,9 @@ public:
         // Who needs what was cut off gets a snapshot, so there must be one.
         if (!database_ && log.base.index && !newest.at.index) schedule_.hurry();
         if (!database_ && shelf_.has_found_damage()) schedule_.ask();
+        if (!database_ && history() && history_->is_refuted(newest.at.index)) schedule_.ask();
+        if (!shelf_.difference().empty())
+            report_difference(newest.at.index, shelf_.difference() + ": see doc/repair.md");
         return {newest, shelf_.held()};
     }
 
@@ -268,7 +280,7 @@ public:
         auto const& raft = *pump_.raft();
         if (keeps_log() && options_.snapshot_log_bytes <= machine_.applied_bytes())
             warn_of_kept_log();
-        if (auto const r = pump_.take_fetch(); r && may_replace_log())
+        if (auto const r = pump_.take_fetch(); r && may_replace_log() && !repeat_rejection(*r))
             if (space_.may_fetch(cost_of_transfer(r->what.digest.bytes, 0), pump_.now()))
                 receiver_.fetch(*r);
         for (auto& p : std::exchange(chunks_, {})) {
@@ -300,7 +312,8 @@ public:
         replace_untyped_snapshot();
         pass_missed_point();
         take_early_step();
-        machine_.stay_within_disk(!is_saving() && is_due());
+        // A clean stop can be resumed only at an entry that the log keeps.
+        machine_.stay_within_disk(machine_.traits().resumes || (!is_saving() && is_due()));
         show();
         return is_replaced;
     }
@@ -326,7 +339,7 @@ public:
         if (!is_at_work())
             return which == lane::save && maker_ && maker_->must_finish() && maker_->start_job();
         if (which == lane::fetch) return begin_fetch_job();
-        if (which == lane::send) return sender_ && sender_->begin(pump_.now());
+        if (which == lane::send) return begin_send_job();
         if (which == lane::lend) return lender_ && lender_->begin(schedule_.newest());
         if (is_loading()) return load_->begin(pump_.raft()->stable_index());
         if (!is_hosted && is_saving() && !pump_.raft()->last_index()) return begin_import_job();
@@ -363,8 +376,7 @@ public:
         else lender_->run();
     }
     void end(lane which) {
-        if (which == lane::save && is_loading())
-            return std::exchange(load_, {})->end(pump_, machine_, says_);
+        if (which == lane::save && is_loading()) return end_load();
         if (which == lane::save && is_syncing()) return end_sync();
         if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
         if (which == lane::fetch) return end_fetch_job();
@@ -452,11 +464,57 @@ private:
     /// Equal logs must give equal states (rule: states-are-compared).
     void compare(node_id who, messages::state_report const& what) {
         auto const text = states_.get_or_make().add(who, what);
-        if (text.empty()) return;
+        if (!text.empty()) report_difference(what.at, text);
+    }
+    [[gnu::cold]] void report_difference(log_index at, std::string const& text) {
         ++differences_;
-        says_.tell(events::states_differ{what.at, text});
+        says_.tell(events::states_differ{at, text});
         says_.notice(text);
     }
+
+    // ---- loaded states with another digest (rule: loads-match-the-digest)
+
+    [[gnu::cold]] void send_rejection(core::fetch_request const& r) {
+        auto const& raft = *pump_.raft();
+        messages::chunk_request const body{r.what, digest_differs};
+        network_.send({{raft.self(), r.from, raft.current_term(), raft.start(), body}, {}, {}});
+    }
+    /// True if this snapshot would only be rejected again.
+    bool repeat_rejection(core::fetch_request const& r) {
+        if (r.what != receiver_.rejected()) return false;
+        send_rejection(r);
+        return true;
+    }
+    [[gnu::cold]] void take_rejection(node_id from, log_index at) {
+        if (at <= refuted_) return;
+        refuted_ = at;
+        if (history() && machine_.traits().loads_in_place) history_->on_refuted();
+        report_difference(
+            at, codecs::concat({"node ", from.value, " has loaded the snapshot of node ",
+                                options_.id.value, " at entry ", at.value,
+                                ", and its state_digest differs; keep a copy of the data of node ",
+                                options_.id.value, ", and see doc/repair.md"}));
+    }
+    void end_load() {
+        auto const load = std::exchange(load_, {});
+        if (auto const r = load->rejected(); r && is_at_work()) send_rejection(*r);
+        load->end(pump_, machine_, says_);
+    }
+    bool begin_send_job() {
+        if (!sender_ || !sender_->begin(pump_.now())) return false;
+        // Both came with protocol version 6.
+        sender_->adapt_head([this](member_id to) { return network_.retries_chunks(to); });
+        return true;
+    }
+    static core::on_demand<store_history> make_history([[maybe_unused]] auto const& options,
+                                                       machine_traits const& machine) {
+        core::on_demand<store_history> made;
+        if constexpr (!is_hosted && !log_stores::volatile_log<typename Policies::log_store>)
+            if (machine.is_durable || machine.loads_in_place)
+                if (auto file = run_file::of(options)) made.get_or_make(std::move(*file), machine);
+        return made;
+    }
+
     /// None as long as the disk may still hold a log that needs an older snapshot: the newest one
     /// took the place of that log, and this is not durable yet.
     kept_snapshots kept() const {
@@ -637,6 +695,8 @@ private:
     void take_question(message const& m) {
         auto const* members = pump_.raft()->configuration();
         if (!members || !members->is_member(m.from)) return;
+        if (auto const& r = std::get<messages::chunk_request>(m.body); r.number == digest_differs)
+            return take_rejection(m.from.id, r.snapshot.at.index);
         auto const from = pump_.raft()->progress_of(m.from);
         if (from && from->left_alone) return;
         auto const until = sender_.get_or_make(shelf_, options_).take(m, pump_.now());
@@ -730,7 +790,10 @@ private:
     }
     void end_fetch_job() {
         bool const was_guarding = receiver_.is_guarding();
+        auto const wanted = receiver_.wanted() ? *receiver_.wanted() : core::fetch_request{};
         auto bad = receiver_.end();
+        if (bad && wanted.from.id && is_at_work() && repeat_rejection(wanted))
+            report_difference(wanted.what.at.index, bad.text);
         if (was_guarding && !receiver_.is_guarding()) machine_.rest(false);
         if (!bad) return;
         if (was_guarding && !receiver_.has_machine()) return pump_.fail(std::move(bad));
@@ -894,7 +957,7 @@ private:
             return core.installed(what, std::move(there), pump_.now(), effects);
         });
         if (how == core::installation::replaces) {
-            if (is_in_place) load_.get_or_make(what, from.id, machine_.applied());
+            if (is_in_place) load_.get_or_make(what, from, machine_.applied());
             machine_.replace(what.at.index, {era, head->payload_bytes});
             if (receiver_.is_guarding()) machine_.rest(false);
             receiver_.end_guard();
@@ -916,6 +979,7 @@ private:
     machine_lane<Policies>& machine_;
     char const* files_warning_;  ///< reads the options, before `shelf_` takes them
     bool is_separate_;           ///< likewise
+    core::on_demand<store_history> history_;  ///< likewise
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;
     early_compaction early_;
@@ -934,6 +998,7 @@ private:
     core::on_demand<failure> failure_;          ///< see snapshot_status
     instant next_try_;
     std::uint64_t differences_ = 0;
+    log_index refuted_;  ///< the newest snapshot that a receiver has rejected
     bool is_stopped_ = false;
     bool has_untyped_snapshot_ = false;
     /// The host is short of space, so the last snapshot is deleted as soon as the new one has been

@@ -7,15 +7,17 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <string>
 
 /// Keeps a machine's `state_digest` with its snapshot (rule: loads-match-the-digest). It is a last
-/// row of `snapshot_head::state_types` without a name or a type, which 0.3.0 ignores. Pure.
+/// row of `snapshot_head::state_types` without a name or a type, which 0.3.0 ignores.
 namespace quorate::inline v1::driver {
 
 inline void write_digest_row(writer& out, std::uint64_t digest) {
@@ -71,6 +73,25 @@ inline std::optional<std::uint64_t> expected_digest(machine_traits const& machin
                                                     snapshot_head const& head) {
     return is_digest_comparable(machine, head) ? description_of(head).digest : std::nullopt;
 }
+
+/// Call it after a load. Returns one line if the loaded machine has another digest than the saved
+/// one had. A machine that throws is not compared.
+[[gnu::cold]] inline std::string digest_difference(hosted_machine& machine,
+                                                   snapshot_head const& head) {
+    auto const expected = expected_digest(machine.traits(), head);
+    std::uint64_t found = 0;
+    if (!expected || machine.state_digest(found, true) || found == *expected) return {};
+    return codecs::concat({"the state that was loaded from the snapshot at entry ",
+                           head.base.at.index.value, " differs from the saved one: its state_digest is ",
+                           found, ", not ", *expected,
+                           ", so save or load misses data, or the digest's code has changed"});
+}
+inline constexpr char const* refused_state_advice =
+    "; this node does not serve that state; keep the sender's data, and see doc/repair.md";
+
+/// A `chunk_request` with this number reports such a difference to the snapshot's sender. Earlier
+/// releases ignore it.
+inline constexpr std::uint32_t digest_differs = ~std::uint32_t{0};
 
 }  // namespace quorate::inline v1::driver
 

@@ -1,0 +1,98 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DRIVER_RUN_FILE_HPP
+#define QUORATE_DRIVER_RUN_FILE_HPP
+
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <quorate/codecs/reader.hpp>
+#include <quorate/codecs/writer.hpp>
+#include <quorate/driver/run_record.hpp>
+#include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/type_record.hpp>
+#include <quorate/failure.hpp>
+#include <quorate/log_stores/files.hpp>
+#include <quorate/types.hpp>
+#include <span>
+#include <string>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+namespace quorate::inline v1::driver {
+
+/// The file of a `run_record`, without the type of its file policy. `read` and `write` block.
+class run_file {
+public:
+    /// The file in the log's directory, or else in that of the snapshots. Nothing without either.
+    template <class Options>
+    static std::optional<run_file> of([[maybe_unused]] Options const& o) {
+        if constexpr (requires { o.store.files; }) return first_of(o.store.files, o);
+        else if constexpr (requires { o.snapshots.files; }) return first_of(o.snapshots.files, o);
+        else return std::nullopt;
+    }
+
+    std::string const& path() const { return path_; }
+    /// Leaves `out` empty if the file is missing, damaged, or from another store.
+    [[gnu::cold]] failure read(incarnation store, std::optional<run_record>& out) {
+        parts found;
+        auto bad = guarded("the file policy", [&] { return read_(file_.get(), store, found); });
+        if (bad || found.size() != 1 || found.front().fingerprint != format) return bad;
+        reader in{std::as_bytes(std::span{found.front().text})};
+        out = run_record::decode(in);
+        return {};
+    }
+    /// Atomic and durable. Precondition: `read` has succeeded.
+    [[gnu::cold]] failure write(run_record const& record) {
+        writer out;
+        record.encode(out);
+        parts all{{format, {reinterpret_cast<char const*>(out.view().data()), out.size()}}};
+        return guarded("the file policy", [&] { return write_(file_.get(), std::move(all)); });
+    }
+
+private:
+    using parts = std::vector<recorded_types::alternative>;
+    static constexpr std::uint64_t format = 1;
+
+    template <class Files>
+    explicit run_file(record_file<Files> file)
+        : path_{file.path()},
+          file_{new record_file<Files>{std::move(file)},
+                [](void* f) { delete static_cast<record_file<Files>*>(f); }},
+          read_{[](void* f, incarnation store, parts& out) {
+              return static_cast<record_file<Files>*>(f)->read(store, out);
+          }},
+          write_{[](void* f, parts&& all) {
+              auto& to = *static_cast<record_file<Files>*>(f);
+              return to.is_used() ? to.write(std::move(all)) : failure{};
+          }} {}
+
+    template <class Files, class Options>
+    static std::optional<run_file> first_of([[maybe_unused]] Files const& files,
+                                            [[maybe_unused]] Options const& o) {
+        if constexpr (log_stores::resolving_files<Files>) {
+            std::string directory;
+            if constexpr (requires { std::string{o.store.directory}; })
+                directory = std::string{o.store.directory};
+            if constexpr (requires { std::string{o.snapshots.directory}; })
+                if (directory.empty()) directory = std::string{o.snapshots.directory};
+            if (!directory.empty())
+                return run_file{record_file<Files>{files, Files::resolve(directory), "last_run"}};
+        }
+        return std::nullopt;
+    }
+
+    std::string path_;
+    std::unique_ptr<void, void (*)(void*)> file_;
+    failure (*read_)(void*, incarnation, parts&);
+    failure (*write_)(void*, parts&&);
+};
+
+}  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
+
+#endif
