@@ -579,7 +579,7 @@ private:
         if (is_finished) engine.start_job(lane::machine);
         else if (!is_suspended_) end_turn();
         else if (machine_.take_overdue(pump_.now() - stall_time()))
-            says_.notice(
+            says_.warn(
                 "the state machine's apply has not called its turn_done, so this node applies "
                 "nothing; check the thread that should call it");
     }

@@ -28,6 +28,7 @@
 #include <quorate/driver/snapshots/in_place_load.hpp>
 #include <quorate/driver/snapshots/log_retention.hpp>
 #include <quorate/driver/snapshots/pause_warning.hpp>
+#include <quorate/driver/snapshots/snapshot_check.hpp>
 #include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
 #include <quorate/driver/snapshots/snapshot_receiver.hpp>
@@ -340,7 +341,9 @@ public:
             return which == lane::save && maker_ && maker_->must_finish() && maker_->start_job();
         if (which == lane::fetch) return begin_fetch_job();
         if (which == lane::send) return begin_send_job();
-        if (which == lane::lend) return lender_ && lender_->begin(schedule_.newest());
+        if (which == lane::lend)
+            return !is_checking() &&
+                   ((lender_ && lender_->begin(schedule_.newest())) || begin_check());
         if (is_loading()) return load_->begin(pump_.raft()->stable_index());
         if (!is_hosted && is_saving() && !pump_.raft()->last_index()) return begin_import_job();
         if (is_syncing()) return false;
@@ -373,6 +376,7 @@ public:
         if (which == lane::save) maker_->run(machine_.hosted(), machine_.stopwatch());
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
         else if (which == lane::send) sender_->run();
+        else if (is_checking()) check_->run();
         else lender_->run();
     }
     void end(lane which) {
@@ -380,7 +384,8 @@ public:
         if (which == lane::save && is_syncing()) return end_sync();
         if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
         if (which == lane::fetch) return end_fetch_job();
-        if (which == lane::lend) return lose(lender_->end());
+        if (which == lane::lend)
+            return lose(is_checking() ? check_->end(pump_.now()) : lender_->end());
         auto const sent = sender_->end(*pump_.raft(), network_, pump_.now());
         if (sent)
             pump_.step([&](auto& core, auto&) { core.snapshot_sent(sent->first, sent->second); });
@@ -396,7 +401,7 @@ public:
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
                (sender_ && sender_->is_busy()) || (lender_ && lender_->is_busy()) || is_syncing() ||
-               (is_loading() && load_->runs());
+               (is_loading() && load_->runs()) || is_checking();
     }
     instant deadline() const {
         auto at = sender_ ? sender_->deadline() : instant::max();
@@ -408,6 +413,8 @@ public:
             if (early_.is_asked() && pump_.now() < retry_at) at = std::min(at, retry_at);
             at = std::min(at, early_.deadline(pump_.now()));
             at = std::min(at, space_.deadline(pump_.now()));
+            if (check_ && pump_.now() < check_->due_at(schedule_.newest()))
+                at = std::min(at, check_->due_at(schedule_.newest()));
         }
         if (database_)
             for (instant const due :
@@ -524,6 +531,13 @@ private:
         bool const is_stored = schedule_.newest().at.index <= pump_.raft()->stable_index();
         return is_stored ? kept_snapshots{schedule_.newest(), schedule_.older()} : kept_snapshots{};
     }
+    bool is_checking() const { return !is_hosted && check_ && check_->is_busy(); }
+    bool begin_check() {
+        auto const rate = options_.check_bytes_per_second;
+        if (is_hosted || !machine_.traits().linking || rate == 0) return false;
+        if (lender_ && lender_->is_busy()) return false;
+        return check_.get_or_make(shelf_, rate).begin(schedule_.newest(), pump_.now());
+    }
     /// This snapshot cannot be read (rule: damaged-snapshot-is-replaced).
     void lose(std::pair<snapshot_id, failure> const& unreadable) {
         auto const& [what, bad] = unreadable;
@@ -535,7 +549,7 @@ private:
         failure_.get_or_make() = {bad.code, codecs::concat({"a snapshot cannot be read: ", bad.text,
                                                             "; a new snapshot will replace it"})};
         next_try_ = pump_.now();
-        says_.notice(failure_->text);
+        says_.warn(failure_->text);
     }
     snapshot_status const& shown() const { return says_.board().now().snapshots; }
     /// Tells the status, if it has changed.
@@ -566,7 +580,7 @@ private:
     [[gnu::cold]] void tell_failure(char const* what, failure const& bad, duration pause) {
         failure_.get_or_make() = {bad.code, what + bad.text};
         next_try_ = pump_.now() + pause;
-        says_.notice(failure_->text + "; retrying in " + in_seconds(pause));
+        says_.warn(failure_->text + "; retrying in " + in_seconds(pause));
     }
     void tell_success() {
         failure_.reset();
@@ -740,16 +754,16 @@ private:
     // ---- reservations (rule: copies-reserve-their-bytes)
 
     snapshot_space::verdict reserve_save() {
-        auto const bytes = bytes_needed();
-        // Hard links take no space, and a host's reserve covers its small regular snapshots.
-        if (machine_.traits().linking || (is_hosted && !database_ && space_.is_small(bytes)))
-            return {};
+        // Nobody knows beforehand which files can be linked, so such a save is only limited.
+        auto const bytes = machine_.traits().linking ? 0 : bytes_needed();
+        // A host's reserve covers its small regular snapshots.
+        if (is_hosted && !database_ && space_.is_small(bytes)) return {};
         return space_.reserve_save(bytes, !database_, pump_.now());
     }
     [[gnu::cold]] bool begin_import_job() {
         auto const room = space_.reserve_import();
         if (room.must_wait || !maker_->start_job()) return false;
-        if (!machine_.traits().linking) maker_->limit_to(room.bytes_max);
+        maker_->limit_to(room.bytes_max);
         return true;
     }
     /// `done` counts the bytes that were received, and those that were loaded.
@@ -816,8 +830,12 @@ private:
         space_.set_copies(copies);
     }
     void update_reservations() {
-        if (is_saving()) space_.on_saved(bytes_saved());
-        else space_.on_save_ended();
+        if (is_saving()) {
+            space_.on_saved(maker_->bytes_written());
+            maker_->limit_to(space_.save_bytes_max());
+        } else {
+            space_.on_save_ended();
+        }
         auto const bytes = receiver_.open_bytes();
         if (database_ && !machine_.traits().linking) count_database_copies();
         if constexpr (is_hosted)
@@ -989,6 +1007,7 @@ private:
     snapshot_receiver<Policies> receiver_;
     core::on_demand<snapshot_sender<Policies>> sender_;
     core::on_demand<snapshot_lender<Policies>> lender_;
+    core::on_demand<snapshot_check<Policies>> check_;  ///< it shares the lane of `lender_`
     core::on_demand<in_place_load> load_;
     snapshot_waiters callers_;
     std::vector<parcel> chunks_;                ///< of this batch
