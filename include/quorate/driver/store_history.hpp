@@ -12,11 +12,14 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/core/log_view.hpp>
+#include <quorate/core/on_demand.hpp>
+#include <quorate/driver/blocking_job.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/run_file.hpp>
 #include <quorate/driver/run_record.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/fwd.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/types.hpp>
@@ -261,6 +264,18 @@ private:
     bool is_positioned_ = false;
     bool has_broken_turn_ = false;
 };
+
+/// Empty unless the machine's store and the log outlive the node, and the node has a directory.
+template <class Policies>
+core::on_demand<store_history> make_history([[maybe_unused]] node_options<Policies> const& options,
+                                            [[maybe_unused]] machine_traits const& machine) {
+    core::on_demand<store_history> made;
+    if constexpr (!queues_snapshot_jobs<Policies> &&
+                  !log_stores::volatile_log<typename Policies::log_store>)
+        if (machine.is_durable || machine.loads_in_place)
+            if (auto file = run_file::of(options)) made.get_or_make(std::move(*file), machine);
+    return made;
+}
 
 }  // namespace quorate::inline v1::driver
 

@@ -23,7 +23,6 @@
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
-#include <quorate/driver/run_file.hpp>
 #include <quorate/driver/snapshots/early_compaction.hpp>
 #include <quorate/driver/snapshots/in_place_load.hpp>
 #include <quorate/driver/snapshots/log_retention.hpp>
@@ -32,12 +31,12 @@
 #include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
 #include <quorate/driver/snapshots/snapshot_receiver.hpp>
+#include <quorate/driver/snapshots/snapshot_rejections.hpp>
 #include <quorate/driver/snapshots/snapshot_schedule.hpp>
 #include <quorate/driver/snapshots/snapshot_sender.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/snapshots/snapshot_space.hpp>
 #include <quorate/driver/snapshots/state_comparison.hpp>
-#include <quorate/driver/snapshots/state_digest.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/snapshots/sync_schedule.hpp>
 #include <quorate/driver/store_history.hpp>
@@ -481,30 +480,22 @@ private:
 
     // ---- loaded states with another digest (rule: loads-match-the-digest)
 
-    [[gnu::cold]] void send_rejection(core::fetch_request const& r) {
-        auto const& raft = *pump_.raft();
-        messages::chunk_request const body{r.what, digest_differs};
-        network_.send({{raft.self(), r.from, raft.current_term(), raft.start(), body}, {}, {}});
-    }
     /// True if this snapshot would only be rejected again.
     bool repeat_rejection(core::fetch_request const& r) {
-        if (r.what != receiver_.rejected()) return false;
-        send_rejection(r);
+        if (!r.what.at.index || r.what != receiver_.rejected()) return false;
+        network_.send(snapshot_rejections::report(*pump_.raft(), r));
         return true;
     }
-    [[gnu::cold]] void take_rejection(node_id from, log_index at) {
-        if (at <= refuted_) return;
-        refuted_ = at;
+    void take_rejection(message const& m, log_index snapshot) {
+        auto const text = rejections_.take(m, snapshot);
+        if (text.empty()) return;
         if (history() && machine_.traits().loads_in_place) history_->on_refuted();
-        report_difference(
-            at, codecs::concat({"node ", from.value, " has loaded the snapshot of node ",
-                                options_.id.value, " at entry ", at.value,
-                                ", and its state_digest differs; keep a copy of the data of node ",
-                                options_.id.value, ", and see doc/repair.md"}));
+        report_difference(snapshot, text);
     }
     void end_load() {
         auto const load = std::exchange(load_, {});
-        if (auto const r = load->rejected(); r && is_at_work()) send_rejection(*r);
+        if (auto const r = load->rejected(); r && is_at_work())
+            network_.send(snapshot_rejections::report(*pump_.raft(), *r));
         load->end(pump_, machine_, says_);
     }
     bool begin_send_job() {
@@ -512,14 +503,6 @@ private:
         // Both came with protocol version 6.
         sender_->adapt_head([this](member_id to) { return network_.retries_chunks(to); });
         return true;
-    }
-    static core::on_demand<store_history> make_history([[maybe_unused]] auto const& options,
-                                                       machine_traits const& machine) {
-        core::on_demand<store_history> made;
-        if constexpr (!is_hosted && !log_stores::volatile_log<typename Policies::log_store>)
-            if (machine.is_durable || machine.loads_in_place)
-                if (auto file = run_file::of(options)) made.get_or_make(std::move(*file), machine);
-        return made;
     }
 
     /// None as long as the disk may still hold a log that needs an older snapshot: the newest one
@@ -709,12 +692,13 @@ private:
     void take_question(message const& m) {
         auto const* members = pump_.raft()->configuration();
         if (!members || !members->is_member(m.from)) return;
-        if (auto const& r = std::get<messages::chunk_request>(m.body); r.number == digest_differs)
-            return take_rejection(m.from.id, r.snapshot.at.index);
+        auto const& request = std::get<messages::chunk_request>(m.body);
+        if (snapshot_rejections::is_report(request))
+            return take_rejection(m, request.snapshot.at.index);
         auto const from = pump_.raft()->progress_of(m.from);
         if (from && from->left_alone) return;
         auto const until = sender_.get_or_make(shelf_, options_).take(m, pump_.now());
-        schedule_.sends(std::get<messages::chunk_request>(m.body).snapshot, until);
+        schedule_.sends(request.snapshot, until);
     }
     /// An older sender drops the chunks that its queue refuses, so its window must not grow.
     void take_chunk(parcel&& p) {
@@ -806,7 +790,7 @@ private:
         bool const was_guarding = receiver_.is_guarding();
         auto const wanted = receiver_.wanted() ? *receiver_.wanted() : core::fetch_request{};
         auto bad = receiver_.end();
-        if (bad && wanted.from.id && is_at_work() && repeat_rejection(wanted))
+        if (bad && is_at_work() && repeat_rejection(wanted))
             report_difference(wanted.what.at.index, bad.text);
         if (was_guarding && !receiver_.is_guarding()) machine_.rest(false);
         if (!bad) return;
@@ -1017,7 +1001,7 @@ private:
     core::on_demand<failure> failure_;          ///< see snapshot_status
     instant next_try_;
     std::uint64_t differences_ = 0;
-    log_index refuted_;  ///< the newest snapshot that a receiver has rejected
+    snapshot_rejections rejections_;
     bool is_stopped_ = false;
     bool has_untyped_snapshot_ = false;
     /// The host is short of space, so the last snapshot is deleted as soon as the new one has been

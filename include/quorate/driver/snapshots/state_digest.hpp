@@ -89,10 +89,6 @@ inline std::optional<std::uint64_t> expected_digest(machine_traits const& machin
 inline constexpr char const* refused_state_advice =
     "; this node does not serve that state; keep the sender's data, and see doc/repair.md";
 
-/// A `chunk_request` with this number reports such a difference to the snapshot's sender. Earlier
-/// releases ignore it.
-inline constexpr std::uint32_t digest_differs = ~std::uint32_t{0};
-
 }  // namespace quorate::inline v1::driver
 
 #endif
