@@ -385,8 +385,9 @@ concept log_store = log_stores::log_appender<S> && log_stores::log_syncer<S> &&
 template <class S>
 consteval bool check_log_store() {
     static_assert(log_stores::check_operations<S>());
-    static_assert(requires(typename S::options const& o) { S{o}; },
-                  "log_store: needs a member type options, and a public constructor that takes it");
+    static_assert(
+        requires(typename S::options const& o) { S{o}; },
+        "log_store: needs a member type options, and a public constructor that takes it");
     return true;
 }
 

@@ -27,6 +27,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// Who this node is: its id and its store, its cluster, its address, and how far it is with
@@ -255,8 +258,9 @@ public:
 private:
     failure check_level(auto const& configurations) const {
         auto const level = configurations.empty() ? 0 : configurations.back().value.era.level;
-        if (levels::supports(level_most_, level)) return {};
-        return {errc::wrong_policies, levels::too_old_text("this program", level_most_, level)};
+        if (!levels::supports(level_most_, level))
+            return {errc::wrong_policies, levels::too_old_text("this program", level_most_, level)};
+        return {};
     }
 
     core::on_demand<bootstrap_attempt<quorum>> bootstrapping_;
@@ -274,5 +278,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -739,7 +739,8 @@ private:
             if (auto text = history->end_job(); !text.empty()) says_.warn(std::move(text));
             return;
         }
-        if (auto* const opened = disk_.opened()) is_load_due_ = conductor_.listen_before_load(*opened);
+        if (auto* const opened = disk_.opened())
+            is_load_due_ = conductor_.listen_before_load(*opened);
         if (is_load_due_) return;
         bool const was_short = disk_.is_short();
         if (disk_.put_off(pump_.now())) {

@@ -45,7 +45,7 @@ public:
         out = run_record::decode(in);
         return {};
     }
-    /// Atomic and durable. Precondition: `read` has succeeded.
+    /// Atomic and durable. The record belongs to the store of the last `read`.
     [[gnu::cold]] failure write(run_record const& record) {
         writer out;
         record.encode(out);

@@ -10,6 +10,9 @@
 #include <quorate/types.hpp>
 #include <string>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What a node records of the program's store, and what the next start concludes from it
 /// (rule: stores-have-a-history). doc/formats/wal.md has the format. Pure.
 namespace quorate::inline v1::driver {
@@ -109,7 +112,8 @@ constexpr position_verdict judge_position(run_record const& last, position_facts
     switch (last.state) {
         case store_state::untracked: return rebuild;
         case store_state::loading: return if_possible;
-        case store_state::uncommitted: return may_be_open && !now.can_rebuild ? refuse : if_possible;
+        case store_state::uncommitted:
+            return may_be_open && !now.can_rebuild ? refuse : if_possible;
         case store_state::unrecorded: {
             // Only a durable machine moves the position. A second database may not fit the disk.
             bool const has_moved = last.stopped_at.index && last.stopped_at != now.found;
@@ -122,5 +126,7 @@ constexpr position_verdict judge_position(run_record const& last, position_facts
 }
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -59,9 +59,10 @@ public:
         random_ = random;
     }
     /// Corrects `found`: removes a position that may be false, or adds that of a clean stop.
-    /// `newest` is the newest snapshot that the log reaches. Changes no data of the store.
-    [[gnu::cold]] failure review(hosted_machine& machine, recovered_log& log, log_index newest,
-                                 bool replace_data, found_state& found) {
+    /// `snapshots` ascend. Changes no data of the store.
+    [[gnu::cold]] failure review(hosted_machine& machine, recovered_log& log,
+                                 std::span<snapshot_id const> snapshots, bool replace_data,
+                                 found_state& found) {
         if (auto f = read(log)) return f;
         core::term_view const held{log.base, log.last, log.terms};
         if (!machine_.is_durable) {
@@ -75,6 +76,9 @@ public:
         // The files of a snapshot may have brought the position of another node.
         if (!is_held && !(machine_.loads_in_place && record_.state == store_state::untracked))
             return {};
+        log_index newest;
+        for (auto const& id : snapshots)
+            if (held.holds(id.at)) newest = id.at.index;
         bool const can_rebuild =
             machine_.loads_in_place ? record_.refuted < newest : newest || !log.base.index;
         auto const verdict =

@@ -254,7 +254,8 @@ BOOST_AUTO_TEST_CASE(sessions_and_the_time_survive_a_clean_stop) {
     using machine = quorate::sessions<resuming>;
     vault_cluster<machine, resuming> c{1};
     c.launch_all();
-    quorate::once<resuming::command> const order{c.write(quorate::open_session{1}).session, 1, 2, 1};
+    quorate::once<resuming::command> const order{c.write(quorate::open_session{1}).session, 1, 2,
+                                                 1};
     c.pass(5s);
     BOOST_TEST(c.write(order).what == 2);
     c.halt(1);

@@ -72,7 +72,8 @@ private:
         fs::create_directories(home_ / "db");
         sqlite3_open((home_ / "db/data").c_str(), &db_);
         // No power fails here, so a write that reaches the kernel is durable.
-        execute("PRAGMA synchronous = OFF; CREATE TABLE IF NOT EXISTS data(key PRIMARY KEY, value)");
+        execute(
+            "PRAGMA synchronous = OFF; CREATE TABLE IF NOT EXISTS data(key PRIMARY KEY, value)");
     }
 
     fs::path home_;

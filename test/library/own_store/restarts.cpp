@@ -3,9 +3,6 @@
 
 // A program's SQLite store, through all combinations of the machine's form in one run, the end of
 // that run, what happens to the store then, and the form in the next run. Runs are processes.
-#include <cstddef>
-#include <stdexcept>
-#include <string_view>
 #include <sys/wait.h>
 #include <unistd.h>
 #include <array>
@@ -14,6 +11,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <csignal>
+#include <cstddef>
 #include <cstdint>
 #include <exception>
 #include <filesystem>
@@ -22,7 +20,9 @@
 #include <future>
 #include <quorate/node.hpp>
 #include <sstream>
+#include <stdexcept>
 #include <string>
+#include <string_view>
 #include <support/temporary_directory.hpp>
 #include "machines.hpp"
 

@@ -489,7 +489,10 @@ private:
                 [](void* r, std::optional<state_summary>& own, bool may_compare) {
                     return static_cast<room*>(r)->find_data(own, may_compare);
                 },
-            .state_digest = [](void* r, bool of_loaded) { return static_cast<room*>(r)->state_digest(of_loaded); }};
+            .state_digest =
+                [](void* r, bool of_loaded) {
+                    return static_cast<room*>(r)->state_digest(of_loaded);
+                }};
         return hosted_machine{new room{std::move(machine), std::move(factory), loses_settings},
                               table};
     }

@@ -277,6 +277,12 @@ constexpr bool allows_trial_load() {
     else if constexpr (declares_trial_load<Own>) return Own::trial_load_bytes != 0;
     else return loaded_by_library<Machine, Own>;
 }
+/// Whether it is known that no load into a second machine changes the running one.
+template <class Machine, class Own>
+concept has_separate_instances = durable_machine<Machine> || loaded_by_library<Machine, Own> ||
+                                 allows_trial_load<Machine, Own>() ||
+                                 requires { typename std::bool_constant<Own::loads_in_place>; };
+
 /// See `trial_load_bytes` in state_machine.hpp.
 template <class Machine, class Own>
 constexpr std::uint64_t trial_load_bytes() {
@@ -323,8 +329,8 @@ constexpr machine_traits traits_of() {
     traits.state = state_outline<Machine>();
     static_assert(
         in_place_machine<Machine> == in_place_machine<own> &&
-            (!resuming_machine<own> || machines::suspends<Machine>) &&
-            (!deferring_machine<own> || machines::applies_in_two_steps<Machine>),
+            (!resuming_machine<own> || machines::suspends<Machine>)&&(
+                !deferring_machine<own> || machines::applies_in_two_steps<Machine>),
         "state_machine: only sessions<> can wrap a machine that loads in place or takes a "
         "turn_done");
     traits.own_version = machines::version_of<machines::unwrapped_type<Machine>>();
@@ -332,9 +338,7 @@ constexpr machine_traits traits_of() {
     traits.resumes = resuming_machine<own>;
     traits.keeps_two_copies = durable_machine<Machine> && !syncing_machine<Machine>;
     traits.should_load_in_place = machines::should_load_in_place<own>;
-    traits.pauses_for_loads =
-        !traits.is_durable && !traits.allows_trial_load && !loaded_by_library<Machine, own> &&
-        !requires { typename std::bool_constant<own::loads_in_place>; };
+    traits.pauses_for_loads = !has_separate_instances<Machine, own>;
     traits.defers = machines::applies_in_two_steps<Machine>;
     traits.has_digest = machines::has_state_digest<machines::unwrapped_type<Machine>>;
     traits.is_canonical = machines::saves_canonically<own>;

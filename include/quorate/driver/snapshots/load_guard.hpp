@@ -10,6 +10,9 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// Protects a running machine while a second one loads a received snapshot, unless the program has
@@ -42,5 +45,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

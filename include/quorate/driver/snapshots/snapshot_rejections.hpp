@@ -11,6 +11,9 @@
 #include <quorate/types.hpp>
 #include <string>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::driver {
 
 /// A receiver's report that a snapshot loads with another digest, and what its sender knows of such
@@ -43,5 +46,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -79,11 +79,7 @@ public:
     [[gnu::cold]] failure restore(recovered_log& log, hosted_machine& machine,
                                   work_progress& progress, bool replace_data = false) {
         start_.get_or_make();
-        if constexpr (requires {
-                          requires std::same_as<typename store_type::linker, store_type>;
-                          store_.link_ranges_with(machine.traits().linking);
-                      })
-            store_.link_ranges_with(machine.traits().linking);
+        enable_linking(machine.traits());
         auto [found, bad] = store_.open();
         if (bad) return std::move(bad);
         parts_ = std::move(found.parts);
@@ -101,11 +97,8 @@ public:
         auto& own = state.position;
         if (replace_data && own.store != log.identity.store) own = {};
         bool const has_position{own.at.index};
-        if (history()) {
-            auto const reached = std::find_if_not(usable.rbegin(), usable.rend(), is_beyond);
-            auto const newest = reached == usable.rend() ? log_index{} : reached->at.index;
-            if (auto f = history_->review(machine, log, newest, replace_data, state)) return f;
-        }
+        if (history())
+            if (auto f = history_->review(machine, log, usable, replace_data, state)) return f;
         bool has_lost = false;
         if (own.at.index) {
             if (own.store != log.identity.store) return foreign(own, log);
@@ -319,6 +312,13 @@ private:
         bool other = false;    ///< such as that it is of another cluster
     };
 
+    void enable_linking([[maybe_unused]] machine_traits const& machine) {
+        if constexpr (requires {
+                          requires std::same_as<typename store_type::linker, store_type>;
+                          store_.link_ranges_with(machine.linking);
+                      })
+            store_.link_ranges_with(machine.linking);
+    }
     /// An operator may have put back the snapshots of another cluster. But after the loss of a
     /// quorum a cluster goes on under another UUID, with the snapshots that it has. Their
     /// configuration stands in its log, and names stores, so no other cluster has the same one.
@@ -466,7 +466,7 @@ private:
 
     std::mutex guard_;  ///< protects store_ and parts_
     store_type store_;
-    std::vector<snapshot_id> parts_;      ///< which the store may hold
+    std::vector<snapshot_id> parts_;  ///< which the store may hold
     store_history* history_ = nullptr;
     core::on_demand<restoration> start_;  ///< from `restore` until `end_start`
 };

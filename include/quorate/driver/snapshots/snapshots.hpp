@@ -979,8 +979,8 @@ private:
     announcer_type& says_;
     node_options<Policies>& options_;
     machine_lane<Policies>& machine_;
-    char const* files_warning_;  ///< reads the options, before `shelf_` takes them
-    bool is_separate_;           ///< likewise
+    char const* files_warning_;               ///< reads the options, before `shelf_` takes them
+    bool is_separate_;                        ///< likewise
     core::on_demand<store_history> history_;  ///< likewise
     snapshot_shelf<Policies> shelf_;
     snapshot_schedule schedule_;

@@ -16,6 +16,9 @@
 #include <quorate/snapshot_store.hpp>
 #include <string>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// Keeps a machine's `state_digest` with its snapshot (rule: loads-match-the-digest). It is a last
 /// row of `snapshot_head::state_types` without a name or a type, which 0.3.0 ignores.
 namespace quorate::inline v1::driver {
@@ -81,14 +84,16 @@ inline std::optional<std::uint64_t> expected_digest(machine_traits const& machin
     auto const expected = expected_digest(machine.traits(), head);
     std::uint64_t found = 0;
     if (!expected || machine.state_digest(found, true) || found == *expected) return {};
-    return codecs::concat({"the state that was loaded from the snapshot at entry ",
-                           head.base.at.index.value, " differs from the saved one: its state_digest is ",
-                           found, ", not ", *expected,
-                           ", so save or load misses data, or the digest's code has changed"});
+    return codecs::concat(
+        {"the state that was loaded from the snapshot at entry ", head.base.at.index.value,
+         " differs from the saved one: its state_digest is ", found, ", not ", *expected,
+         ", so save or load misses data, or the digest's code has changed"});
 }
 inline constexpr char const* refused_state_advice =
     "; this node does not serve that state; keep the sender's data, and see doc/repair.md";
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif
