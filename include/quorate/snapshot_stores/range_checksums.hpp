@@ -70,8 +70,7 @@ public:
         auto const found = stamp ? by_inode_.find({stamp->device, stamp->inode}) : by_inode_.end();
         if (found == by_inode_.end()) return false;
         auto const& old = found->second;
-        if (old.range.size != range.size || old.modified != stamp->modified || !read_record(old))
-            return false;
+        if (old.range.size != range.size || !read_record(old)) return false;
         reused_[range.at] = old;
         old_reused_.insert(old.range.at);
         return true;
@@ -119,6 +118,7 @@ private:
     static std::string path_for(std::string const& snapshot) {
         return codecs::concat({snapshot, ".sums", linked_range::suffix});
     }
+    /// Returns nothing if the record is damaged, or the file was modified after it was written.
     std::optional<block_checksums> read_record(old_range const& old) {
         auto const size = static_cast<std::size_t>(block_checksums::record_bytes(old.range.size));
         if (read_part(files_, old_file_, old.place, size, buffer_)) return std::nullopt;
