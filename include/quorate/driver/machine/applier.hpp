@@ -15,6 +15,7 @@
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/driver/machine/seen_index.hpp>
+#include <quorate/driver/machine/turn_results.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -69,7 +70,7 @@ struct machine_turn {
     /// the same state (rule: same-points-everywhere).
     std::uint64_t save_at = ~std::uint64_t{0};
     seen_index* seen = nullptr;  ///< by callers of this node, in any turn
-    bool has_callers = true;     ///< somebody waits for results
+    bool has_callers = true;     ///< somebody waits for results, or compares them
     /// An entry that resets fields of the state takes as long as a save. If this is true, that
     /// entry gets a turn without other entries and reads (rule: resets-leave-the-strand).
     bool isolates_resets = false;
@@ -102,14 +103,6 @@ struct machine_turn {
         if (op) complete(op, errc::cancelled, nullptr);  // under no lock of ours (Z86)
         return static_cast<bool>(op);
     }
-};
-
-/// What the commands of a turn gave, for those who wait for it.
-struct turn_results {
-    std::span<log_index const> at;  ///< ascending
-    std::byte* first = nullptr;     ///< the result of the first one; the others follow
-    std::size_t size = 0;           ///< of one result
-    void (*encode)(writer&, void const* result) = nullptr;
 };
 
 /// Steps of unknown length until a time is over. To look at the clock takes longer than a small
@@ -401,7 +394,7 @@ private:
             }
             t.past.pass(e.payload);
             auto const at = taken_place(t);
-            if constexpr (takes_batches && time::is_timed)
+            if constexpr ((takes_batches || in_place_machine<Machine>)&&time::is_timed)
                 if (time::read_stamp(e.payload)) return take_stamp(e, at, t);
             if constexpr (takes_batches) batch_.push_back(std::move(next_));
             else if (!t.has_callers) static_cast<void>(apply(at));
@@ -413,13 +406,15 @@ private:
         taken_bytes_ += e.header.encoded_size();
         if constexpr (!takes_batches) count_taken(t);
     }
-    /// A stamp ends a batch: the commands before it came at an earlier time.
+    /// A stamp ends a batch: the commands before it came at an earlier time. It leaves no result,
+    /// so replicas that compare their results do not encode a value that no `apply` has returned.
     void take_stamp(entry_view const& e, entry_place const& at, machine_turn& t) {
         taken_ = e.header.index - 1;
         apply_batch(t);
         taken_ = e.header.index;
         static_cast<void>(apply(at));
         taken_bytes_ += e.header.encoded_size();
+        if constexpr (!takes_batches) count_taken(t);
     }
     entry_place taken_place(machine_turn const& t) const {
         return {t.past.era.cluster, {taken_term_, taken_}};
