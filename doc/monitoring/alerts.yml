@@ -162,15 +162,26 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} is repairing a log, and cannot vote; stop no other server"
       # Remedy: Follow
-      # [the procedure for diverged replicas](repair.md#replicas-have-different-states) at once.
+      # [the procedure for diverged replicas](repair.md#replicas-have-different-states) at once, or
+      # that for [a loaded state](repair.md#a-loaded-state-has-another-digest). The alert lasts
+      # until the node that found the difference restarts.
       - alert: QuorateStatesDiffer
-        # A host's number is a gauge, because it falls when a replica leaves.
+        # A host's number is a gauge, because it falls when a replica leaves. The last line is for
+        # servers before 0.4.
         expr: >
-          increase(quorate_states_differ_total[1h]) > 0
+          quorate_snapshot_differences_total > 0
           or quorate_host_state_differences > min_over_time(quorate_host_state_differences[1h])
+          or (increase(quorate_states_differ_total[1h]) > 0 unless quorate_results_differ)
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} found members with different states; see its log"
+      # Remedy: Erase nothing, because any side may be the right one. `quoratectl members` names the
+      # sides; [find out which is right](repair.md#replicas-give-different-results).
+      - alert: QuorateResultsDiffer
+        expr: quorate_results_differ == 1
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }}: members returned different results; keep all data, and see its log"
       # Remedy: [Renew the certificate](tls_howto.md#renewing-a-certificate), and check the other
       # nodes' certificates. The label `port` marks that of a client or admin port.
       - alert: QuorateCertificateExpires

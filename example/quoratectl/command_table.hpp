@@ -87,7 +87,8 @@ struct command_row {
 inline constexpr command_row command_table[] = {
     {topic::state, "members", "", runner_kind::cluster, "read", "--group,--wait",
      "list the members with their roles, lag and releases",
-     "Also warns of disks that are low or full. If there is no leader, it shows one server's view "
+     "Also warns of disks that are low or full, and of results that differ between members. "
+     "If there is no leader, it shows one server's view "
      "and exits with 1.",
      "members"},
     {topic::state, "status", "", runner_kind::status, "read", "--group",

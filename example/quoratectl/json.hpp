@@ -160,7 +160,8 @@ inline std::optional<service::cluster_view> read_members(json_tokens body) {
                                .level_known = m->level_known,
                                .last = {{m->last_term}, {m->last_index}},
                                .protection = m->protection.value_or(""),
-                               .autopilot_paused = m->autopilot_paused};
+                               .autopilot_paused = m->autopilot_paused,
+                               .result_difference = m->result_difference.value_or("")};
     if (m->autopilot) view.autopilot = quorate::autopilot_status{.text = *m->autopilot};
     if (m->exposed_ms)
         view.exposed_for =

@@ -111,6 +111,8 @@ inline std::string members_table(service::cluster_view const& v, std::string con
                ", commit index " + std::to_string(v.commit.value) + ")\n";
     if (!v.change.empty()) out += "change in progress: " + service::terminal_text(v.change) + "\n";
     out += aligned(rows, [](std::size_t i) { return i == 0 || i == 3 || i == 4; });
+    if (!v.result_difference.empty())
+        out += "\nWARNING: " + service::terminal_text(v.result_difference) + "\n";
     return out + protection_line(v) + autopilot_line(v) + programs_text(v, program);
 }
 

@@ -549,7 +549,7 @@ private:
     core::on_demand<core::received_entries<quorum>> received_;
     failure failure_;
     core::on_demand<news> news_;
-    batch batch_;
+    [[no_unique_address]] batch batch_;  ///< the flags after it fill its padding
     bool has_new_command_ = false;
     bool has_upkeep_ = true;
 };

@@ -68,7 +68,8 @@ struct snapshot_status {
     /// since.
     quorate::failure failure;
     instant next_try;  ///< when it is tried again then, by the node's clock
-    /// How often this node, as the leader, has found that the members' snapshots differ.
+    /// How often this node has found, as the leader, that the members' snapshots differ, or that
+    /// its own state differs from the digest of the snapshot that it loaded.
     std::uint64_t differences = 0;
     friend bool operator==(snapshot_status const&, snapshot_status const&) = default;
 };
@@ -139,6 +140,9 @@ struct node_status {
     bool not_compared = false;
     /// What a `damage_reporting_machine` reports. Use it like a `std::optional`.
     core::on_demand<std::string> damage{};
+    /// Which members have returned different results for the same commands, and for which commands
+    /// first. Only machines that load in place are compared. Use it like a `std::optional`.
+    core::on_demand<std::string> result_difference{};
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

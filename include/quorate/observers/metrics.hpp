@@ -235,6 +235,9 @@ inline void put_node(exposition& out, node_status const& now) {
               now.repairs);
     out.gauge("quorate_damaged", "1 if the state machine reports damage to its storage.",
               now.damage.has_value());
+    out.gauge("quorate_results_differ",
+              "1 if the node knows that members have returned different results for a command.",
+              now.result_difference.has_value());
     out.gauge("quorate_behind", "1 if the node is far behind in applying the log.", now.behind);
     put_certificate(out, now.certificate);
     out.gauge("quorate_term", "The node's current Raft term.", now.term.value);
@@ -264,6 +267,10 @@ inline void put_progress(exposition& out, node_status const& now) {
     out.gauge("quorate_snapshot_bytes", "Size of the newest snapshot, in bytes.", s.bytes);
     out.gauge("quorate_snapshot_failing",
               "1 if the last attempt to save or receive a snapshot failed.", bool{s.failure});
+    out.counter("quorate_snapshot_differences_total",
+                "Number of times this node found that members' snapshots differ, or that its state "
+                "differs from a snapshot that it loaded.",
+                s.differences);
     out.gauge("quorate_snapshot_saved_bytes", "Bytes written of the snapshot being saved.",
               s.saved);
     out.gauge("quorate_snapshot_received_bytes",
@@ -329,7 +336,7 @@ inline void put_work_counts(exposition& out, metrics::numbers const& n) {
     out.counter("quorate_snapshots_installed_total", "Snapshots installed from other nodes.",
                 n.snapshots_installed.value());
     out.counter("quorate_states_differ_total",
-                "Number of times this node, as the leader, found that members' states differ.",
+                "Number of times this node reported that members' states or results differ.",
                 n.states_differ.value());
     out.begin("counter", "quorate_stalls_total", "Times that the disk or state machine stalled.");
     out.sample(n.disk_stalls.value(), {{"work", "disk"}});

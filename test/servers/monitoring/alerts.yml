@@ -41,6 +41,8 @@ tests:
       - {series: 'quorate_repairs{job="quorate", instance="a"}', values: '1x9 0x20'}
       - {series: 'quorate_exposed{job="quorate", instance="a"}', values: '0x27 1x2'}
       - {series: 'quorate_states_differ_total{job="quorate", instance="a"}', values: '3x30'}
+      - {series: 'quorate_results_differ{job="quorate", instance="a"}', values: '0x30'}
+      - {series: 'quorate_snapshot_differences_total{instance="a"}', values: '0x30'}
       - {series: 'quorate_certificate_needs_renewal{job="quorate", instance="a"}', values: '0x30'}
       - series: 'quorate_kv_certificate_needs_renewal{job="quorate", instance="a"}'
         values: '0x30'
@@ -105,6 +107,7 @@ tests:
       - {eval_time: 29m, alertname: QuorateSnapshotFails}
       - {eval_time: 29m, alertname: QuorateClientsRefused}
       - {eval_time: 29m, alertname: QuorateStatesDiffer}
+      - {eval_time: 29m, alertname: QuorateResultsDiffer}
       - {eval_time: 29m, alertname: QuorateClockAhead}
       - {eval_time: 29m, alertname: QuorateClockWrong}
   # Each of these is sick in one way.
@@ -141,6 +144,9 @@ tests:
       - {series: 'quorate_damaged{instance="l"}', values: '1x30'}
       - {series: 'quorate_exposed{job="quorate", instance="l"}', values: '1x30'}
       - {series: 'quorate_states_differ_total{job="quorate", instance="l"}', values: '0x9 1x20'}
+      - {series: 'quorate_snapshot_differences_total{instance="m"}', values: '1x30'}
+      - {series: 'quorate_states_differ_total{instance="n"}', values: '0x9 1x20'}
+      - {series: 'quorate_results_differ{instance="n"}', values: '0x9 1x20'}
       - {series: 'quorate_certificate_needs_renewal{job="quorate", instance="o"}', values: '1x30'}
       - series: 'quorate_kv_certificate_needs_renewal{job="quorate", instance="p"}'
         values: '1x30'
@@ -270,6 +276,15 @@ tests:
           - exp_labels: {instance: u, severity: page}
             exp_annotations:
               summary: "u found members with different states; see its log"
+          - exp_labels: {instance: m, severity: page}
+            exp_annotations:
+              summary: "m found members with different states; see its log"
+      - eval_time: 29m
+        alertname: QuorateResultsDiffer
+        exp_alerts:
+          - exp_labels: {instance: n, severity: page}
+            exp_annotations:
+              summary: "n: members returned different results; keep all data, and see its log"
       - eval_time: 29m
         alertname: QuorateCertificateExpires
         exp_alerts:

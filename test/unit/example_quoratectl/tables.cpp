@@ -1,9 +1,13 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <quorate/service/admin/answer_json.hpp>
+#include <quorate/service/admin/make_view.hpp>
 #include <quoratectl/common/ending.hpp>
 #include <quoratectl/common/top_table.hpp>
+#include <quoratectl/json.hpp>
 #include <string>
+#include <support/sample_members.hpp>
 
 BOOST_AUTO_TEST_SUITE(example_quoratectl_tables)
 
@@ -31,6 +35,19 @@ node 1: \x1b[2J\x0a
 \x1b[2J\x0a
 )");
     BOOST_TEST(quoratectl::terminal_lines(bad + "\xff") == "\\x1b[2J\n\\xff\n");
+}
+
+BOOST_AUTO_TEST_CASE(the_members_show_results_that_differ) {
+    namespace service = quorate::service;
+    auto status = sample_members::status();
+    status.result_difference.get_or_make("the results differ\n");
+    auto const message = service::to_message(service::view_of(sample_members::report(), status));
+    service::json_writer json;
+    service::write_fields(json.begin_object(), message, [](auto) { return false; }).end_object();
+    auto const body = json.take_value();
+    auto const view = quoratectl::read_members(quoratectl::parse_body(body));
+    BOOST_TEST(quoratectl::members_table(view.value(), "ctl")
+                   .find("\nWARNING: the results differ\\x0a\n") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_CASE(progress_shows_the_member_that_catches_up) {

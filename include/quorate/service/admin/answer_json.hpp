@@ -155,7 +155,8 @@ http_response result_response(payloads::text text, Result const& result,
         .last_term = v.last.term.value,
         .protection = text_or_null(protection_text(v)),
         .autopilot_paused = v.autopilot_paused,
-        .autopilot = text_or_null(v.autopilot ? v.autopilot->text : "")};
+        .autopilot = text_or_null(v.autopilot ? v.autopilot->text : ""),
+        .result_difference = text_or_null(v.result_difference)};
     for (auto const& m : v.members)
         out.members.push_back(to_message(m, runs_old_program(m, v.members)));
     if (v.leads) {

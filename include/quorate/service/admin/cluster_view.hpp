@@ -118,6 +118,7 @@ struct cluster_view {
     bool autopilot_paused = false;
     /// Empty unless the reporting node leads and has an autopilot.
     std::optional<autopilot_status> autopilot{};
+    std::string result_difference{};  ///< see `node_status`; empty if there is none
 
     /// Null if there is no such member.
     member_view const* find(node_id id) const {

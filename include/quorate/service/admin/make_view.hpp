@@ -102,6 +102,7 @@ cluster_view view_of(membership_report<Quorum> const& r, node_status const& stat
     v.level_known = r.level_known;
     v.last = {r.last_term, r.last_index};
     v.exposed_for = r.exposed_for;
+    if (status.result_difference) v.result_difference = *status.result_difference;
     v.autopilot_paused = r.configuration.current.autopilot_paused;
     if (r.leads && status.autopilot)
         v.autopilot = service::view_of(*status.autopilot, v.autopilot_paused);

@@ -193,6 +193,9 @@ struct member_list {
     text autopilot{};
     /// The voters of which any one may fail now. Null unless the node leads.
     std::optional<std::vector<std::uint64_t>> may_fail{};
+    /// Which members have returned different results for the same commands, and where first
+    /// (doc/repair.md). Null if the node knows of no difference.
+    text result_difference{};
 };
 
 struct autopilot_server {
