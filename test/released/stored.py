@@ -259,13 +259,15 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("programs", nargs="+", type=pathlib.Path)
     parser.add_argument("quoratectl")
+    parser.add_argument("--archives-of", default="*", metavar="RELEASE",
+                        help="for that release's examples, which need not open later archives")
     given = parser.parse_args()
     for program in given.programs:
         new_cluster = functools.partial(Cluster, program, "--disk-reserve", 0, ids=[],
                                         quoratectl=given.quoratectl)
         archives = sorted(file for name in ARCHIVES.get(program.name, [])
-                          for file in DATA.glob(f"*/{name}.tar.xz"))
-        assert archives, f"no release has an archive of {program.name}"
+                          for file in DATA.glob(f"{given.archives_of}/{name}.tar.xz"))
+        assert archives or program.name == "stock", f"no release has an archive of {program.name}"
         for case in CASES.get(program.name, []):
             print(f"{STORED.name}: {case.__name__}", flush=True)
             with new_cluster() as cluster:
