@@ -303,7 +303,7 @@ void read_since(reader& in, added_field<T, WasEncoded>& field) {
     auto const& filter = field_access::filter(in);
     if (WasEncoded && filter.has_fields_of_0_3) return codecs::read_since<2, T>(in, field);
     if (WasEncoded && 2 <= filter.release) field_access::skipped_field_of_0_3(in) = true;
-    *field = absent_value<T>();
+    *field = codecs::absent_value<T>();
 }
 
 template <class T>
