@@ -15,6 +15,10 @@
 #include "print_encoding.hpp"
 #include "types.hpp"
 
+#if QUORATE_VERSION >= 300
+#include <quorate/cow_map.hpp>
+#endif
+
 namespace {
 
 using namespace quorate;
@@ -66,6 +70,11 @@ void print_other_custom_encodings() {
     due.set("a", cluster_time{duration{2}});
     due.set("b", cluster_time{duration{1}});
     print_sample("deadlines", due);
+#if QUORATE_VERSION >= 300
+    cow_map<std::string, std::uint16_t> counts;
+    counts["a"] = 1;
+    print_sample("cow_map", counts);
+#endif
 
     using own = std::variant<std::uint16_t, bool>;
     using command = machines::session_command<own>;

@@ -5,9 +5,13 @@
 
 #include <cstdio>
 #include <quorate/codec.hpp>
+#include <quorate/machines/signatures.hpp>
 #include <quorate/service/json/names.hpp>
+#include <quorate/state_machine.hpp>
+#include <quorate/version.hpp>
 #include <string>
 #include <string_view>
+#include <variant>
 
 // The records depend on the sample values, so the rules of `fill` must never change.
 namespace surface {
@@ -52,8 +56,8 @@ void fill(T& value, unsigned seed) {
     } else if constexpr (is == kind::product) {
         fill_fields(value, seed, std::make_index_sequence<boost::pfr::tuple_size_v<T>>{});
     }
-    // A `since` field stays unset, so a struct may gain one. The other types have their own
-    // encodings, and encodings.cpp has values for them.
+    // A field that the library has added stays unset. The other types have their own encodings,
+    // and encodings.cpp has values for them.
 }
 
 template <class T, std::size_t... I>
@@ -82,12 +86,57 @@ void print_value(char const* name, T const& value) {
                 quorate::decode_value(bytes, decoded) && quorate::encode_value(decoded) == bytes);
 }
 
+inline void print_fingerprint(char const* name, std::uint64_t fingerprint) {
+    std::printf("%s: %016llx\n", name, static_cast<unsigned long long>(fingerprint));
+}
+
+template <class T>
+struct put {
+    T value;
+};
+/// Has a `T` in its command, its result and its state.
+template <class T, class... Marker>
+struct keeper {
+    using command = std::variant<put<T>, Marker...>;
+    T apply(put<T> const& p) { return kept = p.value; }
+    T kept;
+};
+
+template <class Machine>
+void print_machine(char const* name) {
+    static_assert(quorate::check_state_machine<Machine>());
+    print_fingerprint(name, quorate::machines::signature_fingerprints<Machine, true>.back());
+}
+
+/// A struct must mean the same in each release of a program.
+template <class T>
+void print_in_machines() {
+    quorate::codecs::fnv of_0_3;
+#if QUORATE_VERSION == 300  // it counted the fields that it had added as the program's release 2
+    constexpr bool is_neutral = quorate::codecs::contents_of<T>.newest_field == 1;
+    quorate::codecs::describe<T>(of_0_3, 2);
+#else
+    constexpr bool is_neutral = true;
+#endif
+#if QUORATE_VERSION > 300
+    quorate::codecs::describe<T>(of_0_3, 2, true);
+#endif
+    if constexpr (is_neutral) {
+        print_machine<keeper<T>>("without markers");
+        print_machine<keeper<T, quorate::release<2>>>("with release 2");
+    }
+    if constexpr (QUORATE_VERSION >= 300) print_fingerprint("in release 2 of 0.3", of_0_3.value());
+}
+
 template <class T>
 void print_type(char const* name) {
-    std::printf("[%s]\nfingerprint: %016llx\n", name,
-                static_cast<unsigned long long>(quorate::fingerprint<T>()));
-    if constexpr (quorate::codecs::codable_aggregate<T>)
+    std::printf("[%s]\n", name);
+    print_fingerprint("fingerprint", quorate::fingerprint<T>());
+    if constexpr (quorate::codecs::codable_aggregate<T>) {
         print_fields<T>(std::make_index_sequence<boost::pfr::tuple_size_v<T>>{});
+        constexpr auto has = quorate::codecs::contents_of<T>;
+        if constexpr (has.users == 0 && !has.has_marker) print_in_machines<T>();
+    }
     if constexpr (!quorate::codecs::hooked<T>) {
         T value{};
         fill(value, 1);
@@ -97,8 +146,8 @@ void print_type(char const* name) {
 
 template <class T>
 void print_sample(char const* name, T const& value) {
-    std::printf("[%s]\nfingerprint: %016llx\n", name,
-                static_cast<unsigned long long>(quorate::fingerprint<T>()));
+    std::printf("[%s]\n", name);
+    print_fingerprint("fingerprint", quorate::fingerprint<T>());
     print_value("bytes", value);
 }
 

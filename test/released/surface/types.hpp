@@ -33,6 +33,7 @@
 #include <quorate/membership/survival.hpp>
 #include <quorate/message.hpp>
 #include <quorate/node/autopilot_status.hpp>
+#include <quorate/node/former_members.hpp>
 #include <quorate/node/office.hpp>
 #include <quorate/node/position.hpp>
 #include <quorate/node/rehearsal.hpp>
@@ -55,10 +56,12 @@
 #include <quorate/quorums/tie_break.hpp>
 #include <quorate/quorums/tree_text.hpp>
 #include <quorate/quorums/weighted.hpp>
+#include <quorate/raw/options.hpp>
 #include <quorate/right.hpp>
 #include <quorate/service/admin/options.hpp>
 #include <quorate/service/json/options.hpp>
 #include <quorate/service/machine/limits.hpp>
+#include <quorate/service/process/flags.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/space.hpp>
 #include <quorate/state_machine.hpp>
@@ -96,6 +99,8 @@ inline void print_listed_types() {
     PRINT_TYPE(office);
     PRINT_TYPE(at_least);
     PRINT_TYPE(within);
+    PRINT_TYPE(raw_options);
+    PRINT_TYPE(raw_status);
     PRINT_TYPE(catalog_status);
     PRINT_TYPE(catalog_phase);
     PRINT_VALUE(catalog_phase::none);
@@ -110,6 +115,7 @@ inline void print_listed_types() {
     PRINT_TYPE(catalog_counts);
     PRINT_TYPE(catalog_note);
     PRINT_TYPE(catalog_host);
+    PRINT_TYPE(catalog_space);
     PRINT_TYPE(catalog_zone);
     PRINT_TYPE(host_state);
     PRINT_VALUE(host_state::active);
@@ -218,6 +224,8 @@ inline void print_listed_types() {
     PRINT_TYPE(cluster_time);
     PRINT_TYPE(with_time);
     PRINT_TYPE(user);
+    PRINT_TYPE(former_first_member);
+    PRINT_TYPE(former_wanted_member);
     PRINT_TYPE(rehearsal);
     PRINT_TYPE(node_id);
     PRINT_TYPE(group_id);
@@ -293,6 +301,7 @@ inline void print_listed_types() {
     PRINT_TYPE(backups::restore_host_options);
     PRINT_TYPE(backups::salvaged);
     PRINT_TYPE(backups::skipped_command);
+    PRINT_TYPE(service::flag_kind);
     PRINT_TYPE(server_limits);
     PRINT_TYPE(right);
     PRINT_TYPE(service::admin_hints);
