@@ -16,6 +16,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/fwd.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/log_store.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
@@ -345,7 +346,8 @@ auto type_record_in([[maybe_unused]] StoreOptions const& store, [[maybe_unused]]
 template <class Policies, class Options>
 auto make_type_record([[maybe_unused]] Options const& o,
                       [[maybe_unused]] machine_traits const& machine) {
-    constexpr bool has_disk = Policies::log_store::blocking;
+    using store = typename Policies::log_store;
+    constexpr bool has_disk = store::blocking || !log_stores::volatile_log<store>;
     if constexpr (shares_type_record<Options>) return o.store.log->types().view(machine);
     else if constexpr (has_disk && requires { o.store.files; })
         return type_record_in(o.store, o.store.files, machine);

@@ -346,7 +346,7 @@ public:
         [[maybe_unused]] auto const version = in.u32();
         if constexpr (is_timed) {
             clock_.load(in, version);
-            if (in.ok()) clock_.tell(machine_);
+            clock_.tell(machine_);
         }
     }
     void put_session_record(std::uint32_t key, bytes_view value)

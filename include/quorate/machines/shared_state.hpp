@@ -28,10 +28,11 @@ template <class M>
 concept may_share_state = !saves_fields<M> && !renewal<M>::has_fresh &&
                           (std::is_empty_v<M> || (renewal<M>::is_copied && !pointer_free<M>));
 
-/// Such a machine that has not said whether it loads in place. A large one holds its own state.
+/// Such a machine, or an aggregate with nothing to save, that has not said whether it loads in
+/// place. A large one holds its own state.
 template <class M>
-concept should_load_in_place =
-    may_share_state<M> && sizeof(M) <= examined_bytes_max && !requires { M::loads_in_place; };
+concept should_load_in_place = (may_share_state<M> || (saves_fields<M> && std::is_empty_v<M>)) &&
+                               sizeof(M) <= examined_bytes_max && !requires { M::loads_in_place; };
 
 }  // namespace quorate::inline v1::machines
 

@@ -79,6 +79,11 @@ struct checked_copy {
     std::int64_t total = 0;
 };
 
+struct tried_copy : checked_copy {
+    static constexpr std::uint64_t trial_load_bytes = 1024;
+    tried_copy fresh() const { return {{to}}; }
+};
+
 struct database {
     using command = std::int64_t;
     using result = std::int64_t;
@@ -345,6 +350,20 @@ BOOST_AUTO_TEST_CASE(a_second_machine_with_another_digest_is_not_installed_or_fe
     outcome_of_call<quorate::snapshot_report> taken;
     c[c.leader()].async_take_snapshot(taken.handler());
     BOOST_TEST(c.read(3, [](checked_copy const& m) { return m.total; }) == 3);
+}
+
+BOOST_AUTO_TEST_CASE(a_trial_load_with_another_digest_fails_the_save) {
+    vault_cluster<tried_copy> c{1};
+    c.launch_all();
+    c.write(5);
+    c.take_snapshots();
+    c.write(5);
+    c.vaults[1].missed = 1;
+    outcome_of_call<quorate::snapshot_report> taken;
+    c[1].async_take_snapshot(taken.handler());
+    BOOST_REQUIRE(c.until([&] { return taken.calls != 0; }));
+    BOOST_TEST((taken.ec == errc::machine_failed));
+    BOOST_TEST(c.was_told("another state_digest"));
 }
 
 BOOST_AUTO_TEST_CASE(an_edited_digest_only_raises_an_alert_at_a_start) {

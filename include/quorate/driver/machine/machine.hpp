@@ -166,14 +166,19 @@ public:
         return load_machine(loaded(), in, version);
     }
     /// Loads into a temporary machine. It may run beside all other calls. Fails with
-    /// `cancelled` if the factory throws, which says nothing about the snapshot.
-    /// Precondition: it does not load in place.
-    failure try_load(reader& in, std::uint32_t version) {
+    /// `cancelled` if the factory throws, which says nothing about the snapshot. Unless `digest` is
+    /// null, it gets that of the loaded machine, if any. Precondition: it does not load in place.
+    failure try_load(reader& in, std::uint32_t version, [[maybe_unused]] std::uint64_t* digest) {
         assert(!is_in_place);
         std::unique_ptr<Machine> fresh;
         if (auto f = call_machine([] { return "was constructed"; }, [&] { fresh = make(); }))
             return {errc::cancelled, std::move(f.text)};
-        return load_machine(*fresh, in, version);
+        auto bad = load_machine(*fresh, in, version);
+        if constexpr (machines::has_state_digest<own>)
+            if (!bad && digest && in.done())
+                return call_machine([] { return "computed its state_digest"; },
+                                    [&] { *digest = machines::unwrapped(*fresh).state_digest(); });
+        return bad;
     }
     /// Does what an upgrade between these levels does, and then what a snapshot and a restart do.
     failure try_upgrade(std::uint32_t from, std::uint32_t to) {
@@ -390,8 +395,8 @@ public:
     failure load(reader& in, std::uint32_t version) {
         return call_->load(room_.get(), in, version);
     }
-    failure try_load(reader& in, std::uint32_t version) {
-        return call_->try_load(room_.get(), in, version);
+    failure try_load(reader& in, std::uint32_t version, std::uint64_t* digest = nullptr) {
+        return call_->try_load(room_.get(), in, version, digest);
     }
     failure try_upgrade(std::uint32_t from, std::uint32_t to) {
         return call_->try_upgrade(room_.get(), from, to);
@@ -429,7 +434,7 @@ private:
         void (*freeze)(void*);
         failure (*save)(void*, writer&);
         failure (*load)(void*, reader&, std::uint32_t);
-        failure (*try_load)(void*, reader&, std::uint32_t);
+        failure (*try_load)(void*, reader&, std::uint32_t, std::uint64_t*);
         failure (*try_upgrade)(void*, std::uint32_t, std::uint32_t);
         failure (*keep_loaded)(void*, log_id, std::uint64_t);
         void (*renew)(void*);
@@ -464,8 +469,8 @@ private:
             .load = [](void* r, reader& in,
                        std::uint32_t version) { return static_cast<room*>(r)->load(in, version); },
             .try_load =
-                [](void* r, reader& in, std::uint32_t version) {
-                    return static_cast<room*>(r)->try_load(in, version);
+                [](void* r, reader& in, std::uint32_t version, std::uint64_t* digest) {
+                    return static_cast<room*>(r)->try_load(in, version, digest);
                 },
             .try_upgrade =
                 [](void* r, std::uint32_t from, std::uint32_t to) {

@@ -210,8 +210,14 @@ private:
     failure load_on_trial(hosted_machine& machine) {
         typename store_type::source from;
         if (auto f = shelf_.use([&](store_type& s) { return s.pin(made_, from); })) return f;
-        auto const load = [&](reader& in, std::uint32_t v) { return machine.try_load(in, v); };
-        return load_state(from, load, saving_);
+        auto found = digest_;
+        auto* const wanted = expected_digest(machine.traits(), head_) ? &found : nullptr;
+        auto const load = [&](reader& in, std::uint32_t v) {
+            return machine.try_load(in, v, wanted);
+        };
+        auto bad = load_state(from, load, saving_);
+        if (bad || found == digest_) return bad;
+        return {errc::machine_failed, "the loaded state has another state_digest"};
     }
     /// The log is going to be cut behind the snapshot before this one, in case that this one turns
     /// out to be damaged. So that one must be whole (rule: damaged-snapshot-is-replaced).
