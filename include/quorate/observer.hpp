@@ -128,8 +128,8 @@ struct snapshot_installed {
     log_id at;
     node_id from;
 };
-/// The machines of members have other states behind the same entry. Told at the leader; nothing is
-/// done about it. A `notice` has the same text.
+/// Members have different states after an entry, or have returned different results for it, or a
+/// loaded state differs from its snapshot. Nothing is repaired. A `notice` has the same text.
 struct states_differ {
     log_index at;
     std::string_view text;  ///< which member has another state than most, if that is known

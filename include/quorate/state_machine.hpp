@@ -249,6 +249,8 @@ concept deferring_machine = machines::takes_completion<M>;
 ///   `node_options::replace_data`. Optional `bool has_data() const` says whether there is any; by
 ///   default there is if `save` writes a byte other than 0.
 /// - Its snapshots may be folders of files (snapshot_files.hpp).
+/// - Replicas compare the results of `apply`, and report differences (doc/repair.md), unless it
+///   declares `static constexpr bool compares_results = false`. Throw for an error of the store.
 template <class M>
 concept in_place_machine = machines::loads_in_place<M>;
 

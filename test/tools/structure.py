@@ -99,6 +99,7 @@ PARTS = {
                             "machines/result_types.hpp machines/shared_state.hpp "
                             "machines/signatures.hpp turn_done.hpp error_category.hpp "
                             "machines/deferred_batches.hpp machines/throw_if.hpp "
+                            "machines/returned_value.hpp "
                             "machines/tagged_result.hpp machines/user_fields.hpp", COMMON)},
         allows={Ban.VIRTUAL: "error_category.hpp", Ban.ENTROPY: "entropy.hpp",
                 Ban.MACROS: "optional_members.hpp version.hpp"},

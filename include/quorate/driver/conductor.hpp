@@ -714,6 +714,7 @@ private:
         if constexpr (requires { disk_.store().leave_copies(std::uint64_t{}); })
             disk_.store().leave_copies(snapshots_.temporary_bytes());
         snapshots_.end();
+        if (pump_.raft()) machine_.checker().send_newest(*pump_.raft(), network_);
         network_.flush();  // the last answers
         network_.close();
     }

@@ -14,6 +14,7 @@
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/replica_clock.hpp>
+#include <quorate/driver/result_checker.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/turn_size.hpp>
 #include <quorate/driver/waiters/read_waiters.hpp>
@@ -23,6 +24,7 @@
 #include <quorate/time.hpp>
 #include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
+#include <type_traits>
 #include <utility>
 
 // Hides macros of other libraries from this header.
@@ -101,6 +103,7 @@ public:
                  node_options<Policies> const& options)
         : hosted_{in_role(std::move(machine), options.witness)},
           time_{hosted_.traits().time},
+          checker_{hosted_.traits().result_calls},
           clock_{options.clock},
           disk_{disk},
           cursor_{options.core.inflight_bytes_max},
@@ -113,6 +116,8 @@ public:
     hosted_machine const& hosted() const { return hosted_; }
     replica_clock& time() { return time_; }
     replica_clock const& time() const { return time_; }
+    auto& checker() { return checker_; }
+    auto const& checker() const { return checker_; }
 
     /// The log was applied up to `base`, and said `past` up to there.
     void start_at(log_index base, log_past const& past) {
@@ -212,7 +217,7 @@ public:
         turn_->applied = cursor_.applied();
         turn_->past = past_;
         turn_->save_at = point_;
-        turn_->has_callers = has_callers;
+        turn_->has_callers = has_callers || static_cast<bool>(checker_);
         turn_->cluster = cluster;
         turn_->time = time_.begin_turn();
         return busy_ = true;
@@ -365,6 +370,9 @@ private:
 
     hosted_machine hosted_;
     replica_clock time_;
+    [[no_unique_address]] std::conditional_t<log_stores::log_sharer<store_type>, no_result_checker,
+                                             result_checker>
+        checker_;
     clock_type clock_;  ///< a copy, because the machine may run in another thread
     store_lane<store_type>& disk_;
     apply_cursor cursor_;

@@ -158,6 +158,7 @@ public:
         // 6. The state machine, and the answers that it gave.
         bool const has_more_to_apply = use_machine(engine);
         advance_drain();
+        compare_results();
         send();
 
         // 7. Operators' calls, the status, and the end of the node if it has come.
@@ -226,6 +227,7 @@ public:
         if (!pump_.raft()) return says_.opening_due(pump_.now());
         bool const is_disk_busy = disk_use_ != disk_use::none && disk_use_ != disk_use::log;
         return std::min({pump_.deadline(is_disk_busy), waiters_.deadline(), check_deadline(),
+                         machine_.checker().deadline(pump_.now()),
                          is_routine() ? instant::max() : upkeep_deadline()});
     }
 
@@ -396,6 +398,7 @@ private:
         if (!p.entries.empty() && must_compact_first()) return;
         report_full_disk(p.message);
         if (std::holds_alternative<messages::append>(p.message.body)) note_readers();
+        if (machine_.checker().receive(p, *pump_.raft(), network_)) return;
         if (p.message.is_about_forwarding()) waiters_.on_parcel(std::move(p), *pump_.raft());
         else if (p.message.is_about_chunk()) snapshots_.on_parcel(std::move(p));
         else pump_.on_parcel(p);
@@ -449,6 +452,10 @@ private:
     void advance_drain() {
         if (auto* const writes = waiters_.writes_if_any(); writes && is_open() && pump_.works())
             writes->advance_drain(*pump_.raft(), network_);
+    }
+    void compare_results() {
+        if (machine_.checker() && is_open() && pump_.works())
+            machine_.checker().poll(pump_.now(), *pump_.raft(), network_, says_);
     }
     void finish() {
         if (!is_open()) return;
@@ -587,6 +594,7 @@ private:
     void end_turn() {
         auto const& raft = *pump_.raft();
         auto const before = machine_.applied();
+        if (machine_.checker()) machine_.checker().record(machine_.results());
         if (auto* const writes = waiters_.writes_if_any())
             writes->applied(machine_.results(), raft.self(), network_);
         auto const unneeded =

@@ -16,6 +16,7 @@
 #include <quorate/codecs/type_text.hpp>
 #include <quorate/command_guards.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
+#include <quorate/driver/machine/result_exchange.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
@@ -55,6 +56,12 @@ errc check_forwarded(bytes_view bytes) {
     }
     BOOST_CATCH(...) { return failed; }
     BOOST_CATCH_END
+}
+
+template <class Machine>
+bool check_decodes(bytes_view bytes) {
+    typename Machine::command decoded{};
+    return decode_value(bytes, decoded);
 }
 
 /// Whether these bytes are a command that the machine marks as freeing space. A check that throws
@@ -113,6 +120,8 @@ struct machine_traits {
     std::string (*stored_result_text)(std::uint32_t alternative);
     /// Null unless its command has quorate::with_time.
     timing::functions const* time;
+    /// Null unless replicas compare their results.
+    result_functions const* result_calls;
     /// Whether a temporary second machine may load a snapshot (rule: saved-states-load).
     bool allows_trial_load;
     /// If so, a new snapshot of fewer bytes is loaded once before it counts.
@@ -351,12 +360,10 @@ constexpr machine_traits traits_of() {
                   })
         traits.linking = &machines::folder_state<own>::linking;
 #endif
+    traits.result_calls = result_functions_of<Machine, own>();
     traits.judge = check_forwarded<Machine>;
     traits.frees_space = check_freeing<Machine>;
-    traits.decodes = [](bytes_view bytes) {
-        typename Machine::command decoded{};
-        return decode_value(bytes, decoded);
-    };
+    traits.decodes = check_decodes<Machine>;
     if constexpr ((innermost<Machine>::wrappers & levels::with_sessions) != 0)
         traits.stored_result_text = result_text<result>;
     if constexpr (timing::access<Machine>::is_timed) traits.time = timing::access<Machine>::table();
