@@ -87,6 +87,8 @@ struct known_types {
     std::uint64_t fingerprint = 0;  ///< of all alternatives
     /// Of this program: the fingerprints of the first one, of the first two, and so on.
     std::span<std::uint64_t const> upto{};
+    /// Those that quorate 0.3 had for the same bytes. Empty if they are `upto` for sure.
+    std::span<std::uint64_t const> upto_of_0_3{};
 
     static constexpr known_types of(std::span<std::uint64_t const> upto,
                                     std::uint32_t wrappers = 0) {
@@ -103,7 +105,9 @@ struct known_types {
         auto const& more = upto.size() < other.upto.size() ? other : *this;
         auto const& fewer = &more == this ? other : *this;
         return fewer.count() == 0 || more.upto.size() < fewer.count() ||
-               more.upto[fewer.count() - 1] == fewer.fingerprint;
+               more.upto[fewer.count() - 1] == fewer.fingerprint ||
+               (!more.upto_of_0_3.empty() &&
+                more.upto_of_0_3[fewer.count() - 1] == fewer.fingerprint);
     }
 };
 

@@ -171,6 +171,10 @@ public:
         // Another node may write the first configuration, with what all first members announce.
         if (!c && level_most_ != 0 && level_most_ != commands.level)
             commands.level = level_most_ | levels::with_state_types_later;
+        // Such a cluster may have members of 0.3, but no older ones
+        // (rule: library-fields-have-no-release).
+        if (c && (c->era.level & levels::with_state_types) != 0 && !commands.upto_of_0_3.empty())
+            commands.fingerprint = commands.upto_of_0_3.back();
         auto const* const names = machine.outlines ? &codecs::names_of(*machine.outlines) : nullptr;
         return {.self = self_,
                 .start = start_,

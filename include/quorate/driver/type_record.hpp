@@ -60,8 +60,18 @@ inline std::optional<recorded_types> recorded_types_from(bytes_view bytes) {
 /// What a file records: the alternatives of the command, or those of the result.
 struct type_kind {
     bool is_result = false;
-    std::span<std::uint64_t const> fingerprints;  ///< known_types::upto
+    known_types known;
     std::string (*text)(std::uint32_t alternative) = nullptr;
+    std::span<std::uint64_t const> of_0_3{};  ///< machine_traits::commands_of_0_3
+
+    bool matches(std::uint32_t alternative, std::uint64_t recorded) const {
+        return recorded == known.upto[alternative] ||
+               (!of_0_3.empty() && recorded == of_0_3[alternative]);
+    }
+    /// A rollback to quorate 0.3 must accept it, where that can read the log.
+    std::uint64_t to_record(std::uint32_t alternative) const {
+        return (known.upto_of_0_3.empty() ? known.upto : known.upto_of_0_3)[alternative];
+    }
 };
 
 inline constexpr std::string_view restore_file_name = "restored_from";
@@ -139,10 +149,9 @@ public:
     [[gnu::cold]] failure open(incarnation store) {
         std::vector<recorded_types::alternative> found;
         if (auto f = file_.read(store, found)) return f;
-        auto const& own = kind_.fingerprints;
         for (auto const& recorded : found) {
-            if (count_ == own.size()) break;
-            if (recorded.fingerprint != own[count_]) return differs(count_, recorded.text);
+            if (count_ == kind_.known.upto.size()) break;
+            if (!kind_.matches(count_, recorded.fingerprint)) return differs(count_, recorded.text);
             ++count_;
         }
         return {};
@@ -161,7 +170,7 @@ public:
         std::vector<recorded_types::alternative> all;
         all.reserve(wanted_);
         for (std::uint32_t i = 0; i < wanted_; ++i)
-            all.push_back({kind_.fingerprints[i], kind_.text(i)});
+            all.push_back({kind_.to_record(i), kind_.text(i)});
         if (auto f = file_.write(std::move(all))) return f;
         count_ = wanted_;
         return {};
@@ -244,10 +253,12 @@ public:
     /// With an empty `directory` nothing is recorded. `machine` must outlive the record.
     type_record(Files const& files, std::string const& directory, machine_traits const& machine)
         : machine_{machine},
-          commands_{files, directory, {false, machine.commands.upto, machine.command_text}},
+          commands_{files,
+                    directory,
+                    {false, machine.commands, machine.command_text, machine.commands_of_0_3}},
           results_{files,
                    machine.stored_result_text ? directory : std::string{},
-                   {true, machine.results.upto, machine.stored_result_text}},
+                   {true, machine.results, machine.stored_result_text}},
           names_{files, machine.outlines ? directory : std::string{}},
           restore_file_{files, directory, restore_file_name} {}
 

@@ -41,6 +41,7 @@ template <class State>
 void save_with(codecs::field_filter fields, State const& state, writer& out) {
     auto& notes = codecs::field_access::notes(out);
     if (notes.wants_omitted) fields.noted_max = codecs::all_releases;
+    fields.has_fields_of_0_3 = fields.has_fields_of_0_3 || notes.wants_omitted;
     codecs::filter_scope const filter{out, fields};
     if constexpr (requires { state.save(out); }) state.save(out);
     else out(state);
@@ -89,12 +90,15 @@ bool omits_set_fields(Machine const& machine) {
 template <class Machine, class Load>
 void reload(Machine const& machine, bool is_canonical, Load load) {
     writer saved;
+    codecs::field_access::filter(saved).has_fields_of_0_3 = true;
     machine.save(saved);
     reader in{saved.view()};
+    codecs::field_access::filter(in).has_fields_of_0_3 = true;
     load(in);
     if (in.done() && !is_canonical) return;
     byte_comparison loaded{saved.view()};
     writer again{{&loaded, &byte_comparison::take}, 4096};
+    codecs::field_access::filter(again).has_fields_of_0_3 = true;
     if (in.done()) machine.save(again);
     again.flush();
     if (!in.done() || loaded.differs || !loaded.expected.empty())
@@ -361,7 +365,12 @@ public:
     }
 
 private:
-    codecs::field_filter fields() const { return {machines::fields_of_release<command>(release_)}; }
+    /// A recording is encoded before the snapshot's writer exists, so it cannot follow that writer.
+    /// No version before 0.3 had recordings (rule: library-fields-have-no-release).
+    codecs::field_filter fields() const {
+        return {.release = machines::fields_of_release<command>(release_),
+                .has_fields_of_0_3 = newest != 1 && machines::freezes_by_recording<M>};
+    }
     auto frozen_state() const {
         if constexpr (has_files) return files::freeze(machine_);
         else if constexpr (machines::freezes<M>) return machine_.freeze();

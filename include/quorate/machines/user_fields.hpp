@@ -44,8 +44,7 @@ void for_each_user([[maybe_unused]] Command& command, [[maybe_unused]] F const& 
 template <class Command>
 errc decode_from_client(bytes_view bytes, Command& command) {
     reader in{bytes};
-    codecs::read_whole(in, in.u8(), command);
-    if (!in.done()) return errc::command_not_decodable;
+    if (!codecs::read_all(in, command)) return errc::command_not_decodable;
     unsigned found = 0;
     machines::for_each_user(command, [&](user const& field, unsigned) {
         if (!field.name.empty()) ++found;

@@ -124,7 +124,11 @@ inline failure check_types(local_identity const& self, local_identity const& oth
         return {
             errc::wrong_policies,
             both +
-                ": built with different command or result types; run compatible programs on both"};
+                ": built with different command or result types; run compatible programs on both" +
+                (self.commands.upto_of_0_3.empty()
+                     ? ""
+                     : ", or, if the other runs quorate 0.3, compile this one with "
+                       "QUORATE_ENCODINGS_OF_0_3 defined")};
     if (auto const* const moved =
             self.own_names ? codecs::find_moved(*self.own_names, codecs::decode_places(other.names))
                            : nullptr)

@@ -28,6 +28,7 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/timing/access.hpp>
+#include <span>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -97,6 +98,8 @@ struct machine_traits {
     /// The same, alternative by alternative.
     known_types commands;
     known_types results;
+    /// What quorate 0.3 recorded for `commands`, even if it cannot read them now. May be empty.
+    std::span<std::uint64_t const> commands_of_0_3;
     std::uint32_t level_at_first;  ///< what counts as the level as long as there is none
     /// The least level that a cluster needs for this command.
     std::uint32_t (*level_of)(bytes_view command);
@@ -301,6 +304,16 @@ constexpr std::uint64_t trial_load_bytes() {
     else return 0;
 }
 
+/// Sets the fingerprints of commands that have markers or their own return types.
+template <class Own, bool IsNumbered>
+constexpr void add_signatures(machine_traits& traits, std::uint32_t wrappers) {
+    traits.commands = known_types::of(machines::signature_fingerprints<Own, IsNumbered>, wrappers);
+    if constexpr (machines::signatures<Own>::differ_from_0_3) {
+        traits.commands.upto_of_0_3 = machines::fingerprints_shared_with_0_3<Own>;
+        traits.commands_of_0_3 = machines::fingerprints_of_0_3<Own>;
+    }
+}
+
 template <class Declared>
 constexpr machine_traits traits_of() {
     using Machine = machines::plain_form<Declared>;
@@ -314,9 +327,7 @@ constexpr machine_traits traits_of() {
     if constexpr (std::is_void_v<result>) traits.fingerprint = fingerprint<first_command>();
     else traits.fingerprint = fingerprint<std::pair<first_command, result>>();
     if constexpr (machines::tags_results<own>) {
-        traits.commands =
-            known_types::of(machines::signature_fingerprints<own, is_variant<command>>,
-                            innermost<Machine>::wrappers);
+        add_signatures<own, is_variant<command>>(traits, innermost<Machine>::wrappers);
         traits.command_text = machines::signatures<own>::text;
         if (!machines::has_result<own>) traits.fingerprint = traits.commands.fingerprint;
     } else {

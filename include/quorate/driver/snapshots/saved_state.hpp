@@ -115,6 +115,7 @@ failure save_state(Save save, Draft& to, work_progress& progress, save_limit* li
     save_limit none;
     state_taker<Draft> taker{to, progress, limit ? *limit : none};
     writer out{taker.pieces(), to.head().chunk_bytes};
+    codecs::field_access::filter(out).has_fields_of_0_3 = has_fields_of_0_3(to.head());
     return taker.result(save(out));
 }
 
@@ -159,9 +160,18 @@ failure load_state(Source& from, Load load, work_progress& progress) {
     if constexpr (requires { &Source::range_path; })
         pieces.find_file = &state_giver<Source>::find_file;
     reader in{pieces};
+    codecs::field_access::filter(in).has_fields_of_0_3 = has_fields_of_0_3(from.head());
     auto f = load(in, from.head().version);
     if (giver.failed) return giver.failed;
     if (f.code == errc::store_version) return refuse(f.code, f.text);
+    if ((f || !in.done()) && codecs::field_access::skipped_field_of_0_3(in))
+        return refuse(
+            errc::machine_failed,
+            codecs::concat({"the state does not load, and has a struct of the library, such as "
+                            "member_report; if quorate 0.3 saved it, compile this program with "
+                            "QUORATE_ENCODINGS_OF_0_3 defined, and otherwise check that load reads "
+                            "what save wrote",
+                            f ? "; " : "", f.text}));
     if (f) return f;
     auto const saved = codecs::concat({id.digest.bytes, " bytes that were saved"});
     if (!in.ok())

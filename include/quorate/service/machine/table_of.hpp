@@ -197,6 +197,9 @@ errc answer_query([[maybe_unused]] void const* machine, [[maybe_unused]] bytes_v
             release =
                 std::min(release, machines::fields_of_release<typename M::command>(of_cluster));
         }
+        // These bytes only become JSON, which can show all that quorate 0.3 has stored.
+        codecs::filter_scope const filter{
+            out.value, {.has_fields_of_0_3 = out.release == codecs::all_releases}};
         auto const ask = [&](auto const& q) {
             codecs::write_whole(out.value, served<Machine>::in(plain).answer(q), release);
         };

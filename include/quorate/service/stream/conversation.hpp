@@ -176,7 +176,10 @@ private:
     std::optional<stream_request> greet(frame_head const& head, bytes_view body) {
         auto const m = parse_message<hello_message>(body);
         if (!m) return refuse(head, malformed());
-        std::string const other = !agree(m->commands, types_.commands) ? "commands"
+        bool const has_same_commands =
+            agree(m->commands, types_.commands) ||
+            (!types_.commands_of_0_3.empty() && agree(m->commands, types_.commands_of_0_3));
+        std::string const other = !has_same_commands                   ? "commands"
                                   : !agree(m->results, types_.results) ? "results"
                                   : !agree(m->queries, types_.queries) ? "queries or answers"
                                                                        : "";
@@ -193,7 +196,8 @@ private:
     }
     /// (rule: clients-get-their-release)
     request_label label_of(frame_head const& head) const {
-        return {.number = head.request, .group = {head.group}, .release = release_};
+        auto const release = std::min<std::uint8_t>(release_, codecs::all_releases - 1);
+        return {.number = head.request, .group = {head.group}, .release = release};
     }
     static failure malformed() {
         return {errc::request_invalid,

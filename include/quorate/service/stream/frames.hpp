@@ -62,7 +62,8 @@ struct request_label {
     // For the server's metrics.
     std::size_t route = 0;
     std::chrono::steady_clock::time_point received_at{};
-    /// The client's results and answers have no fields after this release.
+    /// The client's results and answers have no fields after this release. Only a request over HTTP
+    /// has `all_releases`.
     std::uint8_t release = codecs::all_releases;
 };
 
