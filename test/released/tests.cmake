@@ -21,6 +21,8 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     if(TEST released_data_large)  # the stored clusters have fixed peer addresses
         set_tests_properties(released_data released_data_large PROPERTIES RESOURCE_LOCK ports)
     endif()
+    quorate_program(registry released/registry.cpp LINK quorate::serve)
+    quorate_check(released_structs 300 "${here}/released/structs.py" open <registry> <quoratectl>)
     quorate_check(released_version 60 "${here}/released/version")
     quorate_check(released_names 120 "${here}/released/programs" --check)
 

@@ -274,6 +274,15 @@ run_upgrade() { # 30: rolling upgrades from the released servers, under load
         check test/servers/locks/run --only queue_is_fair build/released/d70280c1/bin/locks \
             $clang/locks_elect build/clang/test/libpreloaded.so
 }
+run_stored_structs() { # 10: upgrades of services that keep structs of the library
+    built demo quoratectl && built clang registry || return
+    local release
+    for release in d70280c1 14542443; do
+        check test/released/structs.py roll $clang/registry $demo/quoratectl $release
+    done
+    check test/released/structs.py open today-as-0.3 $demo/quoratectl
+    check test/released/structs.py roll today-as-0.3 $demo/quoratectl 14542443
+}
 run_released() { # 80: the released examples, demos and tutorials with the current headers
     install_for_all_stages
     check test/released/programs
