@@ -395,6 +395,15 @@ BOOST_AUTO_TEST_CASE(a_catalog_exports_only_current_figures) {
     BOOST_TEST((has("{lacking=\"space\"} 2\n") && has("{lacking=\"host\"} 1\n")));
 }
 
+BOOST_AUTO_TEST_CASE(differences_come_from_the_status_alone) {
+    node_status now;
+    now.snapshots.differences = 2;
+    now.result_difference.get_or_make("the results differ");
+    auto const text = to_prometheus(observers::metrics::numbers{}, now);
+    BOOST_TEST(text.find("\nquorate_snapshot_differences_total 2\n") != text.npos);
+    BOOST_TEST(text.find("\nquorate_results_differ 1\n") != text.npos);
+}
+
 BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     observers::metrics::numbers const none;
     host_status of_host;
