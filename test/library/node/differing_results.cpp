@@ -161,6 +161,8 @@ BOOST_AUTO_TEST_CASE_TEMPLATE(restarts_and_snapshots_raise_no_alarm, Cluster, cl
 BOOST_AUTO_TEST_CASE(a_leader_that_stops_after_its_error_is_found_and_learns_of_it) {
     store_cluster<durable_form> c;
     BOOST_REQUIRE(c.leader() == 1U);
+    c.pass(2s);
+    c.write(1);  // all nodes ask for this result, and then pause
     c.stores[1].is_full = true;
     for (int i = 0; i != 3; ++i) c[1].async_propose(1, [](error_code, std::string const&) {});
     c.settle();  // no time passes, so nobody has asked for these results
