@@ -268,9 +268,7 @@ public:
         auto* const history = snapshots_.history();
         if (!history || a.bad) return;
         bool const runs = may_load && !a.unusable && !scan_failure_;
-        auto const text = history->warning(
-            history->end_start(a.log, runs, runs && snapshots_.has_restored_state()));
-        if (!text.empty()) a.log.note += (a.log.note.empty() ? "" : "; ") + text;
+        history->end_start(a.log, runs, runs && snapshots_.has_restored_state());
     }
     /// True if `check_store` has yet to load the machine (rule: listening-precedes-loading).
     [[gnu::cold]] bool listen_before_load(disk_answer& a) {

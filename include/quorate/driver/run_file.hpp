@@ -11,6 +11,7 @@
 #include <quorate/driver/run_record.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/type_record.hpp>
+#include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/types.hpp>
@@ -36,7 +37,8 @@ public:
     }
 
     std::string const& path() const { return path_; }
-    /// Leaves `out` empty if the file is missing, damaged, or from another store.
+    /// Leaves `out` empty if the file is missing, or from another store. Fails if it is damaged,
+    /// because it may have said that the store is the only complete copy.
     [[gnu::cold]] failure read(incarnation store, std::optional<run_record>& out) {
         parts found;
         auto bad = guarded("the file policy", [&] { return read_(file_.get(), store, found); });
@@ -63,7 +65,14 @@ private:
           file_{new record_file<Files>{std::move(file)},
                 [](void* f) { delete static_cast<record_file<Files>*>(f); }},
           read_{[](void* f, incarnation store, parts& out) {
-              return static_cast<record_file<Files>*>(f)->read(store, out);
+              auto& from = *static_cast<record_file<Files>*>(f);
+              auto bad = from.read(store, out);
+              if (bad || !from.is_damaged()) return bad;
+              return failure{errc::store_corrupt,
+                             from.path() +
+                                 " is damaged, so this node does not know what became of the state "
+                                 "machine's store; delete that file and, unless no other node has "
+                                 "the data, the store too"};
           }},
           write_{[](void* f, parts&& all) {
               auto& to = *static_cast<record_file<Files>*>(f);

@@ -7,7 +7,6 @@
 #include <cstdint>
 #include <mutex>
 #include <optional>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
@@ -68,6 +67,11 @@ public:
         if (!machine_.is_durable) {
             if (held.holds(record_.stopped_at) && resume(machine))
                 found = {{log.identity.store, record_.stopped_at}, record_.payload_bytes};
+            else if (machine_.resumes && log.last)
+                add_note(log, record_.token.empty()
+                                  ? "no clean stop is recorded, so a snapshot replaces the store"
+                                  : "the store's token or the program's version has changed since "
+                                    "the last stop, so a snapshot replaces the store");
             return {};
         }
         auto& own = found.position;
@@ -89,9 +93,7 @@ public:
                 "snapshot can replace them; restart the program, or roll the store back to its "
                 "last commit and delete ");
         if (verdict == position_verdict::trust) return {};
-        log.note += codecs::concat({log.note.empty() ? "" : "; ",
-                                    "the store may have changed since its last commit, so its "
-                                    "state is rebuilt"});
+        add_note(log, "the store may have changed since its last commit, so its state is rebuilt");
         found = {};
         return {};
     }
@@ -108,14 +110,14 @@ public:
     /// Whether a member has found that this snapshot, or a later one, lacks the saved state.
     bool is_refuted(log_index snapshot) const { return snapshot && snapshot <= record_.refuted; }
     /// Call it last. `runs`: the machine may get commands now. `has_state`: of this log.
-    [[gnu::cold]] failure end_start(recovered_log const& log, bool runs, bool has_state) {
-        auto bad = read(log);
+    [[gnu::cold]] void end_start(recovered_log& log, bool runs, bool has_state) {
+        bool const is_known = !read(log);
         is_read_ = false;
-        is_running_ = runs && !bad;
-        if (bad || (!runs && !record_.start)) return bad;
+        is_running_ = runs && is_known;
+        if (!is_known || (!runs && !record_.start)) return;
         start_ = log.start;
         is_positioned_ = has_state || !machine_.is_durable;
-        return change([&](run_record& r) {
+        auto const bad = change([&](run_record& r) {
             if (!runs) return;
             r.forget_stop();
             r.process = machine_.is_durable ? process_ : 0;
@@ -123,6 +125,7 @@ public:
             else if (has_state) r.state = store_state::positioned;
             else if (!r.is_doubtful()) r.state = store_state::unknown;
         });
+        if (bad) add_note(log, warning(bad));
     }
 
     // ---- loads in place; these block
@@ -196,11 +199,6 @@ public:
     }
     /// Returns a warning if the job has failed.
     std::string end_job() { return warning(std::exchange(failed_, {})); }
-    static std::string warning(failure const& bad) {
-        if (!bad) return {};
-        return "cannot record the state of the store, so the next start may load a snapshot: " +
-               bad.text;
-    }
 
 private:
     /// A larger record would not be read.
@@ -215,6 +213,14 @@ private:
         std::uint64_t payload_bytes = 0;
     };
 
+    static std::string warning(failure const& bad) {
+        if (!bad) return {};
+        return "cannot record the state of the store, so the next start may load a snapshot: " +
+               bad.text;
+    }
+    static void add_note(recovered_log& log, std::string const& text) {
+        log.note += (log.note.empty() ? "" : "; ") + text;
+    }
     failure read(recovered_log const& log) {
         if (is_read_) return {};
         std::optional<run_record> found;

@@ -91,6 +91,7 @@ public:
     /// out the right program.
     [[gnu::cold]] failure read(incarnation store, std::vector<recorded_types::alternative>& out) {
         store_ = store;
+        is_damaged_ = false;
         if (!is_used()) return {};
         std::vector<std::string> names;
         auto listed = files_.list(directory_, names);
@@ -105,9 +106,12 @@ public:
         std::vector<std::byte> bytes(static_cast<std::uint32_t>(std::min(size, bytes_max)));
         if (auto f = files_.read(file, 0, bytes, got)) return f;
         auto found = recorded_types_from(bytes_view{bytes}.first(got));
+        is_damaged_ = !found;
         if (found && found->store == store) out = std::move(found->alternatives);
         return {};
     }
+    /// Whether the last `read` has found such a file.
+    bool is_damaged() const { return is_damaged_; }
     /// Replaces the file atomically and durably. After a failure the old file or the new one is
     /// there.
     [[gnu::cold]] failure write(std::vector<recorded_types::alternative> all) {
@@ -132,6 +136,7 @@ private:
     std::string directory_;
     std::string_view name_;
     incarnation store_;
+    bool is_damaged_ = false;
 };
 
 /// The structure of the commands, or of the result. `open` and `write` block, and never run at the

@@ -3,19 +3,20 @@
 
 // What protects a program's own store and log store. library/own_store has the restarts.
 #include <array>
-#include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <filesystem>
+#include <fstream>
 #include <functional>
+#include <ios>
 #include <memory>
-#include <quorate/driver/snapshots/state_digest.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/node.hpp>
 #include <quorate/with_time.hpp>
 #include <stdexcept>
 #include <string>
 #include <support/temporary_directory.hpp>
+#include <utility>
 #include <variant>
 #include "embedded_cluster.hpp"
 
@@ -328,6 +329,11 @@ BOOST_AUTO_TEST_CASE(an_incomplete_import_is_not_served_and_erases_nothing) {
         BOOST_TEST(c.stops_with(3, "does not serve that state"));
         c.launch(1);
         BOOST_TEST(c.stops_with(1, "may be the only complete copy"));
+    }
+    std::ofstream{c.directory(1) + "/last_run", std::ios::app} << "\r\n";
+    for (int start = 0; start != 2; ++start) {
+        c.launch(1);
+        BOOST_TEST(c.stops_with(1, "last_run is damaged"));
     }
     BOOST_TEST(c.vaults[1].total == 1000);
 }

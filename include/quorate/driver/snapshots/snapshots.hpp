@@ -146,7 +146,7 @@ public:
         if (!database_ && shelf_.has_found_damage()) schedule_.ask();
         if (!database_ && history() && history_->is_refuted(newest.at.index)) schedule_.ask();
         if (!shelf_.difference().empty())
-            report_difference(newest.at.index, shelf_.difference() + ": see doc/repair.md");
+            report_difference(newest.at.index, shelf_.difference() + served_state_advice);
         return {newest, shelf_.held()};
     }
 

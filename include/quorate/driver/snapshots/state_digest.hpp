@@ -89,6 +89,8 @@ inline std::optional<std::uint64_t> expected_digest(machine_traits const& machin
          " differs from the saved one: its state_digest is ", found, ", not ", *expected,
          ", so save or load misses data, or the digest's code has changed"});
 }
+inline constexpr char const* served_state_advice =
+    "; this node may now lack data, so restart no other node, and see doc/repair.md";
 inline constexpr char const* refused_state_advice =
     "; this node does not serve that state; keep the sender's data, and see doc/repair.md";
 
