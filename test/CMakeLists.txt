@@ -331,6 +331,7 @@ foreach(name bench catch_up commit_index frozen_store growth kv_floor raw_node r
     quorate_bench(${name})
 endforeach()
 quorate_bench(admin quorate::compiled quorate::service)
+quorate_bench(compared_results quorate::compiled)
 quorate_bench(cow_stock quorate::serve)
 quorate_bench(deadlines quorate::compiled quorate::hosted)
 quorate_bench(failover quorate::compiled)
