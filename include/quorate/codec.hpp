@@ -31,7 +31,7 @@
 ///     static std::optional<T> decode(quorate::reader&);  // total: nothing for bytes that are no T
 ///
 /// A hook's bytes may lie between those of other values, and may arrive in pieces (`reader`). The
-/// decoded value must own its data.
+/// decoded value must own its data. `decode` may run at any time, and must change nothing else.
 ///
 /// A type must be default-initializable, and must not contain itself except inside a hook. All
 /// values of an enum are accepted unless argument-dependent lookup finds `bool is_known(E)`. The

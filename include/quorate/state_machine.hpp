@@ -171,9 +171,9 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// gets the version that was written.
 ///
 /// A machine with its own `load` may share its state with a fresh one, so the node pauses it while
-/// a received snapshot is loaded. It also saves it once before that, and stops if it must continue
-/// with a state that the load has changed. To avoid both, declare `static constexpr bool
-/// loads_in_place = false`: each instance has a state of its own.
+/// a received snapshot is loaded. If states are compared, it also takes a checksum before that,
+/// and stops if it must continue with a state that the load has changed. To avoid both, declare
+/// `static constexpr bool loads_in_place = false`: each instance has a state of its own.
 ///
 /// In a *trial load*, a node loads a new snapshot into a temporary fresh machine while commands are
 /// applied, and discards the snapshot if that fails. A machine with its own `load` asks for this by

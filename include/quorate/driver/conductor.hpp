@@ -268,7 +268,7 @@ public:
         auto* const history = snapshots_.history();
         if (!history || a.bad) return;
         bool const runs = may_load && !a.unusable && !scan_failure_;
-        history->end_start(a.log, runs, runs && snapshots_.has_restored_state());
+        history->end_start(a.log, runs, runs && snapshots_.has_lasting_position());
     }
     /// True if `check_store` has yet to load the machine (rule: listening-precedes-loading).
     [[gnu::cold]] bool listen_before_load(disk_answer& a) {

@@ -156,6 +156,9 @@ public:
     /// is imported or replaced, and after `replace` if it loads in place.
     void await_state(bool must) { awaits_state_ = must; }
 
+    /// The next turn that applies an entry ends with `sync_commits`, which the machine must have.
+    void sync_next_commit() { must_sync_ = true; }
+
     /// After `run`: the end of a deferred `apply` that is still to come, or null.
     machines::apply_signal* pending_apply() const { return turn_->pending.get(); }
     /// After `run`: whether the turn needs another `run` once that has come.
@@ -227,6 +230,10 @@ public:
         if (auto bad = hosted_.use_postponed_level()) return void(turn_->bad = std::move(bad));
         hosted_.run(*turn_,
                     {&clock_, [](void* clock) { return static_cast<clock_type*>(clock)->now(); }});
+        if (!must_sync_ || turn_->bad || turn_->is_suspended || turn_->applied == applied()) return;
+        must_sync_ = false;
+        turn_->bad = call_machine([] { return "synced its database"; },
+                                  [this] { static_cast<void>(hosted_.sync_commits()); });
     }
     /// Times a job that has the machine for itself. The simulator's `now` may inject a fault,
     /// which a measurement for the log must not do.
@@ -390,6 +397,7 @@ private:
     bool is_overdue_ = false;
     bool is_checking_ = false;
     bool within_disk_ = false;
+    bool must_sync_ = false;
     bool reached_point_ = false;  ///< by the last turn
     bool was_cut_ = false;        ///< the time of the last turn was over before its reads had run
     bool asked_for_ = false;      ///< the next entries, of the disk

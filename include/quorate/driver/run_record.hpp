@@ -27,10 +27,11 @@ enum class store_state : std::uint8_t {
 };
 
 struct run_record {
-    /// `refuted` of a run that may still save snapshots.
+    /// `refuted` while the program still has the version that saved the rejected snapshot.
     static constexpr log_index all{~std::uint64_t{0}};
 
-    start_number start;  ///< the opening of the log that wrote it
+    start_number start;         ///< the opening of the log that wrote it
+    std::uint32_t version = 0;  ///< `machine_traits::newest_version` of that program
     store_state state = store_state::unknown;
     std::uint64_t process = 0;  ///< in which the store may have uncommitted changes; 0: none
     log_index unchecked;        ///< a received snapshot that has not matched its digest yet
@@ -40,8 +41,7 @@ struct run_record {
     log_id stopped_at;
     std::string token;  ///< which a `resuming_machine` has in its store
     std::uint64_t payload_bytes = 0;
-    std::uint32_t version = 0;  ///< `machine_traits::newest_version`
-    std::string wrappers;       ///< the sessions and the time
+    std::string wrappers;  ///< the sessions and the time
 
     /// Whether a position that was committed earlier may be false.
     bool is_doubtful() const {
@@ -53,6 +53,7 @@ struct run_record {
     }
     [[gnu::cold]] void encode(writer& out) const {
         out.number(start);
+        out.u32(version);
         out.u8(static_cast<std::uint8_t>(state));
         out.u64(process);
         out.number(unchecked);
@@ -61,13 +62,13 @@ struct run_record {
         out.number(stopped_at.index);
         out.text(token);
         out.u64(payload_bytes);
-        out.u32(version);
         out.text(wrappers);
     }
     /// Nothing if the bytes are invalid. Later releases may append fields.
     [[gnu::cold]] static std::optional<run_record> decode(reader& in) {
         run_record r;
         r.start = in.number<start_number>();
+        r.version = in.u32();
         r.state = static_cast<store_state>(in.u8());
         r.process = in.u64();
         r.unchecked = in.number<log_index>();
@@ -76,20 +77,19 @@ struct run_record {
         r.stopped_at.index = in.number<log_index>();
         r.token = in.text();
         r.payload_bytes = in.u64();
-        r.version = in.u32();
         r.wrappers = in.text();
         if (!in.ok() || store_state::unrecorded < r.state) return std::nullopt;
         return r;
     }
 };
 
-/// What is still true of a record when a log with this last entry is opened.
-inline run_record carried_over(run_record r, start_number start, log_index last) {
-    if (r.start.value + 1 != start.value) {
-        r.state = store_state::unrecorded;
-        r.token.clear();
-    }
-    if (r.refuted == run_record::all) r.refuted = last;
+/// What is still true of a record when a program of this version opens a log that ends at `last`.
+inline run_record carried_over(run_record r, start_number start, log_index last,
+                               std::uint32_t version) {
+    bool const has_gap = r.start.value + 1 != start.value;
+    if (has_gap) r.state = store_state::unrecorded;
+    if (has_gap || r.version != version) r.token.clear();
+    if (r.version != version && r.refuted == run_record::all) r.refuted = last;
     return r;
 }
 

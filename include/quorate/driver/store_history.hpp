@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_STORE_HISTORY_HPP
 #define QUORATE_DRIVER_STORE_HISTORY_HPP
 
+#include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <mutex>
@@ -41,8 +42,8 @@ struct found_state {
 /// (rule: stores-have-a-history). Functions that block belong to jobs, of any lanes. The others
 /// belong to the node's strand.
 ///
-/// Apart from `on_received`, a failed write stops nothing: the next start sees that the record is
-/// outdated, or finds a state in it for which it loads a snapshot or refuses.
+/// Apart from `on_received`, a failed write stops nothing. The next start then sees that the record
+/// is outdated, or that it belongs to a run which has not ended.
 class store_history {
 public:
     /// `machine` must outlive it.
@@ -68,10 +69,11 @@ public:
             if (held.holds(record_.stopped_at) && resume(machine))
                 found = {{log.identity.store, record_.stopped_at}, record_.payload_bytes};
             else if (machine_.resumes && log.last)
-                add_note(log, record_.token.empty()
-                                  ? "no clean stop is recorded, so a snapshot replaces the store"
-                                  : "the store's token or the program's version has changed since "
-                                    "the last stop, so a snapshot replaces the store");
+                add_note(log,
+                         record_.token.empty()
+                             ? "this version has no clean stop, so a snapshot replaces the store"
+                             : "the store lacks the token of the last stop, so a snapshot "
+                               "replaces it");
             return {};
         }
         auto& own = found.position;
@@ -84,7 +86,9 @@ public:
         for (auto const& id : snapshots)
             if (held.holds(id.at)) newest = id.at.index;
         bool const can_rebuild =
-            machine_.loads_in_place ? record_.refuted < newest : newest || !log.base.index;
+            machine_.loads_in_place ? newest && !check_loadable(newest) : newest || !log.base.index;
+        if (record_.process == process_ && has_unrecorded_failure)
+            record_.state = store_state::uncommitted;
         auto const verdict =
             judge_position(record_, {own.at, machine_.loads_in_place, can_rebuild, process_});
         if (verdict == position_verdict::refuse)
@@ -107,22 +111,23 @@ public:
     }
     /// Whether this snapshot is from another node, and has never matched its digest here.
     bool is_unchecked(log_index snapshot) const { return record_.unchecked == snapshot; }
-    /// Whether a member has found that this snapshot, or a later one, lacks the saved state.
-    bool is_refuted(log_index snapshot) const { return snapshot && snapshot <= record_.refuted; }
-    /// Call it last. `runs`: the machine may get commands now. `has_state`: of this log.
-    [[gnu::cold]] void end_start(recovered_log& log, bool runs, bool has_state) {
+    /// Whether a member has rejected a snapshot that a program of this version has saved here.
+    bool is_refuted() const { return record_.refuted == run_record::all; }
+    /// Call it last. `runs`: the machine may get commands now. `has_position`: a start would find
+    /// one.
+    [[gnu::cold]] void end_start(recovered_log& log, bool runs, bool has_position) {
         bool const is_known = !read(log);
         is_read_ = false;
         is_running_ = runs && is_known;
         if (!is_known || (!runs && !record_.start)) return;
         start_ = log.start;
-        is_positioned_ = has_state || !machine_.is_durable;
+        is_positioned_ = has_position || !machine_.is_durable;
         auto const bad = change([&](run_record& r) {
             if (!runs) return;
             r.forget_stop();
             r.process = machine_.is_durable ? process_ : 0;
             if (!machine_.is_durable) r.state = store_state::untracked;
-            else if (has_state) r.state = store_state::positioned;
+            else if (has_position) r.state = store_state::positioned;
             else if (!r.is_doubtful()) r.state = store_state::unknown;
         });
         if (bad) add_note(log, warning(bad));
@@ -153,7 +158,9 @@ public:
     /// `is_whole`: it has neither failed nor been abandoned. `has_applied`: any entry.
     void on_turn(bool is_whole, bool has_applied) {
         has_broken_turn_ = has_broken_turn_ || !is_whole;
-        if (is_whole && has_applied && !std::exchange(is_positioned_, true)) due_.position = true;
+        if (!is_whole || !has_applied || std::exchange(is_positioned_, true)) return;
+        // A commit may be lost. In place, a load or the importer's first turn has synced one.
+        (machine_.loads_in_place ? due_.position : has_unsynced_position_) = true;
     }
     /// A member has loaded a snapshot of this node, and got another digest.
     void on_refuted() { due_.refutation = true; }
@@ -161,6 +168,7 @@ public:
     void on_stop(log_id at, std::uint64_t payload_bytes) {
         if (!std::exchange(is_running_, false)) return;
         due_.stop = true;
+        due_.position = due_.position || has_unsynced_position_;
         due_.at = has_broken_turn_ ? log_id{} : at;
         due_.is_broken = has_broken_turn_;
         due_.payload_bytes = payload_bytes;
@@ -180,21 +188,21 @@ public:
         writer wrappers;
         failed_ = uses_machine() ? machine.sync_with_token(token, wrappers) : failure{};
         if (failed_ || wrappers_bytes_max < wrappers.size()) token.clear();
+        bool const is_open = job_.is_broken && machine_.is_durable && machine_.loads_in_place;
         auto bad = change([&](run_record& r) {
             if (job_.position && r.state != store_state::loading) r.state = store_state::positioned;
             if (job_.refutation) r.refuted = run_record::all;
             if (!job_.stop) return;
-            bool const is_open = job_.is_broken && machine_.is_durable && machine_.loads_in_place;
             if (is_open) r.state = store_state::uncommitted;
             else r.process = 0;
             r.stopped_at = job_.at;
             if (token.empty()) return;
             r.token = std::move(token);
             r.payload_bytes = job_.payload_bytes;
-            r.version = machine_.newest_version();
             r.wrappers.assign(reinterpret_cast<char const*>(wrappers.view().data()),
                               wrappers.size());
         });
+        if (bad && is_open) has_unrecorded_failure = true;
         if (!failed_) failed_ = std::move(bad);
     }
     /// Returns a warning if the job has failed.
@@ -203,6 +211,9 @@ public:
 private:
     /// A larger record would not be read.
     static constexpr std::size_t wrappers_bytes_max = 15U << 20U;
+
+    /// In this process. A full disk fails both a commit and the record of that.
+    static inline std::atomic<bool> has_unrecorded_failure{false};
 
     struct changes {
         bool position = false;
@@ -225,7 +236,9 @@ private:
         if (is_read_) return {};
         std::optional<run_record> found;
         if (auto f = file_.read(log.identity.store, found)) return f;
-        record_ = found ? carried_over(std::move(*found), log.start, log.last) : run_record{};
+        record_ =
+            found ? carried_over(std::move(*found), log.start, log.last, machine_.newest_version())
+                  : run_record{};
         start_ = log.start;
         is_read_ = true;
         return {};
@@ -235,12 +248,11 @@ private:
         std::lock_guard const lock{guard_};
         edit(record_);
         record_.start = start_;
+        record_.version = machine_.newest_version();
         return file_.write(record_);
     }
     bool resume(hosted_machine& machine) const {
-        if (!machine_.resumes || record_.token.empty() ||
-            record_.version != machine_.newest_version())
-            return false;
+        if (!machine_.resumes || record_.token.empty()) return false;
         reader in{std::as_bytes(std::span{record_.wrappers})};
         return machine.resume(record_.token, in);
     }
@@ -272,6 +284,7 @@ private:
     bool is_read_ = false;
     bool is_running_ = false;
     bool is_positioned_ = false;
+    bool has_unsynced_position_ = false;
     bool has_broken_turn_ = false;
 };
 

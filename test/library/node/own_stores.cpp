@@ -33,6 +33,7 @@ struct vault {
     quorate::cluster_time time{};
 
     int loads = 0;
+    std::int64_t synced_total = 0;
     std::int64_t missed = 0;  ///< by each save
     std::uint64_t salt = 0;   ///< of the digest
     bool fails = false;
@@ -98,9 +99,22 @@ struct database {
         to->position = p;
     }
     quorate::machine_position position() const { return to->position; }
-    static std::uint64_t sync_commits() { return 8; }
+    std::uint64_t sync_commits() const {
+        to->synced_total = to->total;
+        return 8;
+    }
 
     std::shared_ptr<vault> to;
+};
+
+/// The vault has what any instance has committed last.
+struct second_database : checked_copy {
+    void commit(quorate::machine_position const& p) const {
+        to->position = p;
+        to->total = total;
+    }
+    quorate::machine_position position() const { return to->position; }
+    second_database fresh() const { return {{to}}; }
 };
 
 struct resuming {
@@ -302,17 +316,34 @@ BOOST_AUTO_TEST_CASE(uncommitted_changes_that_no_snapshot_can_replace_are_refuse
     c.launch_all();
     for (int i = 0; i != 20; ++i) c.write(1);
     BOOST_REQUIRE(c.until([&] { return c.disk(1).snapshots.list().empty(); }));
-    c.vaults[1].fails = true;
-    c[1].async_propose(1, [](error_code, std::int64_t) {});
-    BOOST_TEST(c.stops_with(1, "the store is busy"));
-    c.vaults[1].fails = false;
-    c.launch(1);
-    BOOST_TEST(c.stops_with(1, "roll the store back"));
+    for (bool const is_recorded : {true, false}) {
+        auto const total = c.vaults[1].total;
+        auto const obstacle = c.directory(1) + "/last_run.new";
+        if (!is_recorded) std::filesystem::create_directories(obstacle + "/full");
+        c.vaults[1].fails = true;
+        c[1].async_propose(1, [](error_code, std::int64_t) {});
+        BOOST_TEST(c.stops_with(1, "the store is busy"));
+        c.vaults[1].fails = false;
+        std::filesystem::remove_all(obstacle);
+        c.launch(1);
+        BOOST_TEST(c.stops_with(1, "roll the store back"));
 
-    c.vaults[1].total = 20;
-    std::filesystem::remove(c.directory(1) + "/last_run");
-    c.launch(1);
-    BOOST_TEST(c.write(1) == 22);
+        c.vaults[1].total = total;
+        std::filesystem::remove(c.directory(1) + "/last_run");
+        c.launch(1);
+        BOOST_TEST(c.write(1) == total + 2);
+        BOOST_REQUIRE(c.until([&] { return c.disk(1).snapshots.list().empty(); }));
+    }
+}
+
+// A start refuses data without a position, so no crash may leave the importer with that.
+BOOST_AUTO_TEST_CASE(an_importer_syncs_its_first_position) {
+    vault_cluster<database> c{1};
+    c.vaults[1].total = 40;
+    c.launch_all();
+    BOOST_REQUIRE(c.has_caught_up(1));
+    c.write(1);
+    BOOST_TEST(c.vaults[1].synced_total == 40);
 }
 
 // ---- digests (rule: loads-match-the-digest)
@@ -356,6 +387,26 @@ BOOST_AUTO_TEST_CASE(a_second_machine_with_another_digest_is_not_installed_or_fe
     outcome_of_call<quorate::snapshot_report> taken;
     c[c.leader()].async_take_snapshot(taken.handler());
     BOOST_TEST(c.read(3, [](checked_copy const& m) { return m.total; }) == 3);
+}
+
+BOOST_AUTO_TEST_CASE(a_database_keeps_its_state_after_it_has_rejected_a_snapshot) {
+    vault_cluster<second_database> c;
+    c.launch_all();
+    c.write(1000);
+    BOOST_REQUIRE(c.has_caught_up(3));
+    c.vaults[1].missed = c.vaults[2].missed = 900;
+    c.leave_out(3, 1);
+    auto const position = c.vaults[3].position;
+    c.machine_of = [&](std::uint64_t id) {
+        auto machine = c.machine_over(id);
+        machine.total = machine.to->total;
+        return machine;
+    };
+    c.launch(3);
+    BOOST_REQUIRE(c.until([&] { return c.differences(3) != 0; }));
+    c.pass(1s);
+    BOOST_TEST(c.vaults[3].total == 1000);
+    BOOST_TEST((c.vaults[3].position == position));
 }
 
 BOOST_AUTO_TEST_CASE(a_trial_load_with_another_digest_fails_the_save) {

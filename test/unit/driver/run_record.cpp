@@ -39,15 +39,21 @@ BOOST_AUTO_TEST_CASE(only_a_whole_record_decodes) {
 }
 
 BOOST_AUTO_TEST_CASE(an_unrecorded_opening_voids_the_stop_but_not_a_refutation) {
-    BOOST_TEST(carried_over(clean_stop(), {5}, {31}).token == "token");
-    auto const r = carried_over(clean_stop(), {6}, {31});
+    BOOST_TEST(carried_over(clean_stop(), {5}, {31}, 0).token == "token");
+    auto const r = carried_over(clean_stop(), {6}, {31}, 0);
     BOOST_TEST(r.token == "");
     BOOST_TEST((r.state == store_state::unrecorded));
+    BOOST_TEST((r.refuted == run_record::all));
+}
+
+BOOST_AUTO_TEST_CASE(another_version_does_not_resume_and_may_save_correctly) {
+    auto const r = carried_over(clean_stop(), {5}, {31}, 1);
+    BOOST_TEST(r.token == "");
     BOOST_TEST(r.refuted.value == 31U);
 }
 
 BOOST_AUTO_TEST_CASE(a_second_database_is_built_only_if_no_durable_machine_has_run) {
-    auto const r = carried_over(clean_stop(), {6}, {40});
+    auto const r = carried_over(clean_stop(), {6}, {40}, 0);
     log_id const moved{{3}, {40}};
     BOOST_TEST((judge_position(r, {r.stopped_at, false, true, 1}) == position_verdict::rebuild));
     BOOST_TEST((judge_position(r, {moved, false, true, 1}) == position_verdict::trust));

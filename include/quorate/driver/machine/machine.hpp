@@ -190,10 +190,12 @@ public:
                             });
     }
     /// All that was loaded is right. Only now may a machine keep it: a start would else go on with
-    /// a state that was refused.
-    failure keep_loaded([[maybe_unused]] log_id at, [[maybe_unused]] std::uint64_t payload_bytes) {
+    /// a state that was refused. Without `of_loaded`, it commits the machine at work instead.
+    failure commit([[maybe_unused]] log_id at, [[maybe_unused]] std::uint64_t payload_bytes,
+                   [[maybe_unused]] bool of_loaded) {
         if constexpr (durable_machine<Machine>)
-            return commit_machine(loaded(), {at_work_.store(), at}, payload_bytes);
+            return commit_machine(of_loaded ? loaded() : at_work_.machine(), {at_work_.store(), at},
+                                  payload_bytes);
         return {};
     }
     /// An empty machine stands beside the one at work.
@@ -284,7 +286,7 @@ public:
             .load = [](void*, reader&, std::uint32_t) { return failure{}; },
             .try_load = nullptr,
             .try_upgrade = nullptr,
-            .keep_loaded = [](void*, log_id, std::uint64_t) { return failure{}; },
+            .commit = [](void*, log_id, std::uint64_t, bool) { return failure{}; },
             .renew = nothing,
             .drop_frozen = nothing,
             .replace = nothing,
@@ -402,7 +404,11 @@ public:
         return call_->try_upgrade(room_.get(), from, to);
     }
     failure keep_loaded(log_id at, std::uint64_t payload_bytes) {
-        return call_->keep_loaded(room_.get(), at, payload_bytes);
+        return call_->commit(room_.get(), at, payload_bytes, true);
+    }
+    /// Lets a start find the state of the machine at work, although a loaded one was committed.
+    failure commit_again(log_id at, std::uint64_t payload_bytes) {
+        return call_->commit(room_.get(), at, payload_bytes, false);
     }
     void renew() { call_->renew(room_.get()); }
     void drop_frozen() { call_->drop_frozen(room_.get()); }
@@ -436,7 +442,7 @@ private:
         failure (*load)(void*, reader&, std::uint32_t);
         failure (*try_load)(void*, reader&, std::uint32_t, std::uint64_t*);
         failure (*try_upgrade)(void*, std::uint32_t, std::uint32_t);
-        failure (*keep_loaded)(void*, log_id, std::uint64_t);
+        failure (*commit)(void*, log_id, std::uint64_t, bool);
         void (*renew)(void*);
         void (*drop_frozen)(void*);
         void (*replace)(void*);
@@ -476,9 +482,9 @@ private:
                 [](void* r, std::uint32_t from, std::uint32_t to) {
                     return static_cast<room*>(r)->try_upgrade(from, to);
                 },
-            .keep_loaded =
-                [](void* r, log_id at, std::uint64_t payload_bytes) {
-                    return static_cast<room*>(r)->keep_loaded(at, payload_bytes);
+            .commit =
+                [](void* r, log_id at, std::uint64_t payload_bytes, bool of_loaded) {
+                    return static_cast<room*>(r)->commit(at, payload_bytes, of_loaded);
                 },
             .renew = [](void* r) { static_cast<room*>(r)->renew(); },
             .drop_frozen = [](void* r) { static_cast<room*>(r)->drop_frozen(); },

@@ -9,28 +9,33 @@
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/work_progress.hpp>
 #include <utility>
 
 namespace quorate::inline v1::driver {
 
 /// The checksum of what a machine saves, or of its digest; 0 if its states cannot be compared.
-inline std::pair<std::uint32_t, failure> state_checksum(hosted_machine& machine) {
+inline std::pair<std::uint32_t, failure> state_checksum(hosted_machine& machine,
+                                                        work_progress* progress = nullptr) {
     if (!machine.traits().is_canonical) {
         std::uint64_t digest = 0;
         auto bad = machine.state_digest(digest);
         return {static_cast<std::uint32_t>(digest ^ (digest >> 32U)), std::move(bad)};
     }
-    std::uint32_t sum = 0;
-    writer to{{&sum,
-               [](void* s, bytes_view piece) {
-                   auto& all = *static_cast<std::uint32_t*>(s);
-                   all = codecs::crc32c(all, piece);
-               }},
-              64U << 10U};
+    struct summer {
+        work_progress* progress;
+        std::uint32_t sum = 0;
+    } all{progress};
+    auto const take = [](void* self, bytes_view piece) {
+        auto& s = *static_cast<summer*>(self);
+        s.sum = codecs::crc32c(s.sum, piece);
+        if (s.progress) s.progress->bytes += piece.size();
+    };
+    writer to{{&all, take}, 64U << 10U};
     if (machine.traits().freezes)
         if (auto f = machine.freeze()) return {0, std::move(f)};
     auto f = machine.save(to);
-    return {sum, std::move(f)};
+    return {all.sum, std::move(f)};
 }
 
 }  // namespace quorate::inline v1::driver

@@ -60,12 +60,14 @@ public:
     bool has_machine() const { return job_ == job::load || has_leftovers_; }
     /// Whether the next job would load a second machine.
     bool is_load_next() const { return !is_busy() && is_wanted() && next_job() == job::load; }
-    /// The job that has begun is that load, and the running machine is paused for it.
-    void guard_load() { guard_.begin(); }
+    /// Whether it would destroy a second database that has committed a rejected state.
+    bool is_undo_next() const { return !is_busy() && has_leftovers_ && must_undo_; }
+    /// One of these two jobs has begun, and the running machine is paused. See `load_guard`.
+    void guard(auto const&... arguments) { guard_.get_or_make(arguments...); }
     /// Whether that machine must stay paused.
-    bool is_guarding() const { return guard_.is_active(); }
+    bool is_guarding() const { return guard_.has_value(); }
     /// The loaded machine has replaced it.
-    void end_guard() { guard_.end(); }
+    void end_guard() { guard_.reset(); }
     /// Whether the last removal of old snapshots has left some, and no other one is due.
     bool has_unremoved() const { return is_tidy_ && has_unremoved_; }
     /// The size of the snapshots that remain besides the kept ones. Precondition: `is_tidy`.
@@ -90,7 +92,9 @@ public:
         }
     }
     /// To be added to the bytes that the core reports.
-    std::uint64_t intervals_queued() const { return is_wanted() ? now_->intervals_queued : 0; }
+    std::uint64_t other_progress() const {
+        return is_wanted() ? now_->intervals_queued + (guard_ ? guard_->bytes() : 0) : 0;
+    }
     /// Ends the transfer. A load that is running fails soon.
     void stop() {
         wanted_.reset();
@@ -175,9 +179,7 @@ public:
                 case job::open: return open(*now_, machine);
                 case job::write: return write(*now_);
                 case job::load: return load(*now_, machine);
-                case job::discard:
-                    machine.discard();
-                    return guard_.is_active() ? guard_.check(machine) : failure{};
+                case job::discard: return discard(machine);
                 case job::tidy:
                     has_unremoved_ = !shelf_.remove_before(kept_);
                     unremoved_bytes_ = shelf_.bytes_besides(kept_);
@@ -201,8 +203,8 @@ public:
         if (done == job::discard || done == job::load) has_leftovers_ = done == job::load;
         auto bad = failed_ ? std::move(*failed_) : failure{};
         failed_.reset();
-        if (done == job::discard && guard_.is_active()) {
-            if (!bad) guard_.end();
+        if (done == job::discard && guard_) {
+            if (!bad) guard_.reset();
             return bad;
         }
         if (!is_wanted()) return {};
@@ -327,8 +329,14 @@ private:
             if (auto f = t.draft.write({c.number, c.checksum, c.bytes.view()})) return f;
         return {};
     }
+    failure discard(hosted_machine& machine) {
+        must_undo_ = false;
+        auto bad = guard_ ? guard_->release(machine) : failure{};
+        machine.discard();
+        return bad;
+    }
     failure load(transfer& t, hosted_machine& machine) {
-        if (guard_.is_active()) guard_.remember(machine);
+        if (guard_) guard_->remember(machine);
         if (!t.is_whole)
             if (auto f = shelf_.use([&](store_type& s) { return s.finish(t.draft).second; }))
                 return f;
@@ -339,11 +347,8 @@ private:
                    : t.is_whole ? shelf_.verify(t.stored, loading_, true)
                                 : failure{};
         if (!bad && is_in_place) bad = shelf_.note_received(*t.head, machine.traits());
-        if (!difference.empty()) {
-            rejected_.get_or_make() = t.stored;
-            // A database has committed that state. No log has this entry, so no start will use it.
-            static_cast<void>(machine.keep_loaded({term{}, log_index{1}}, 0));
-        }
+        if (!difference.empty()) rejected_.get_or_make() = t.stored;
+        must_undo_ = !difference.empty() && machine.traits().is_durable;
         if (machine.traits().is_durable && t.stored.digest.bytes <= loading_.bytes)
             committed_ = std::max(committed_, t.stored.at.index);
         // One that was here before and is damaged would be found again. It must come anew.
@@ -358,7 +363,7 @@ private:
     core::on_demand<failure> failed_;
     core::on_demand<snapshot_id> rejected_;  ///< belongs to the job
     work_progress loading_;
-    load_guard guard_;
+    core::on_demand<load_guard> guard_;
     kept_snapshots kept_;
     std::uint64_t unremoved_bytes_ = 0;  ///< belongs to the job while `is_tidy_` is false
     std::optional<log_index> log_end_;
@@ -367,6 +372,7 @@ private:
     bool is_tidy_ = true;  ///< none was left that is older than these
     job job_ = job::none;
     bool has_leftovers_ = false;  ///< a machine stands beside the one at work
+    bool must_undo_ = false;      ///< belongs to the job
     bool lacks_room_ = false;
     bool has_unremoved_ = false;  ///< belongs to the job while `is_tidy_` is false
     bool is_witness_;

@@ -113,7 +113,7 @@ public:
             bool const is_ahead = log.joined != in_repair && log.base.index < own.at.index;
             if (machine.syncs() && is_ahead && received != all.end() && usable.empty() &&
                 log.base.index)
-                return resume(*received, log);
+                return resume(*received, log, machine);
             add(log.note,
                 codecs::concat({"the state machine is at entry ", own.at.index.value,
                                 ", which the log does not have, so its state is rebuilt"}));
@@ -395,7 +395,7 @@ private:
                  "After a power failure, check that sync_commits syncs"})};
     }
     /// The machine has committed this snapshot, and has no older state to return to.
-    failure resume(snapshot_id const& id, recovered_log const& log) {
+    failure resume(snapshot_id const& id, recovered_log const& log, hosted_machine& machine) {
         typename store_type::source from;
         if (auto f = store_.pin(id, from)) return f;
         // A recovery has given the log another cluster, which the snapshot would take away again.
@@ -404,6 +404,8 @@ private:
                     "the group was recovered while this replica was installing a snapshot, so its "
                     "log does not continue its database; recover another replica, or restore a "
                     "backup"};
+        if (auto const text = digest_difference(machine, from.head(), false); !text.empty())
+            return {errc::machine_failed, text + refused_state_advice};
         start_->interrupted = id;
         start_->interrupted_head = from.head();
         return {};

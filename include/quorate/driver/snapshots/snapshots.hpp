@@ -120,8 +120,11 @@ public:
     char const* files_warning() const { return files_warning_; }
     /// Null unless the machine has a store of its own, and the node a directory.
     store_history* history() const { return !is_hosted && history_ ? &*history_ : nullptr; }
-    /// After `restore`: whether the machine has a state of this log.
-    bool has_restored_state() const { return restored_index() || shelf_.interrupted().at.index; }
+    /// After `restore`: whether a durable machine has found a position, or has synced one.
+    bool has_lasting_position() const {
+        return shelf_.held() || shelf_.interrupted().at.index ||
+               (machine_.traits().loads_in_place && restored_index());
+    }
     bool keeps_log() const { return !is_hosted && !database_ && retention_.keeps_log(); }
     /// Warns if not.
     bool may_replace_log() {
@@ -144,7 +147,10 @@ public:
         // Who needs what was cut off gets a snapshot, so there must be one.
         if (!database_ && log.base.index && !newest.at.index) schedule_.hurry();
         if (!database_ && shelf_.has_found_damage()) schedule_.ask();
-        if (!database_ && history() && history_->is_refuted(newest.at.index)) schedule_.ask();
+        if (history() && history_->is_refuted())
+            report_difference(newest.at.index,
+                              "a snapshot of this node has loaded with another state_digest, and "
+                              "its snapshot_version has not changed since: see doc/repair.md");
         if (!shelf_.difference().empty())
             report_difference(newest.at.index, shelf_.difference() + served_state_advice);
         return {newest, shelf_.held()};
@@ -298,7 +304,7 @@ public:
         if constexpr (rules_of<Policies>::rests) note_queues();
         if (auto const& r = receiver_.wanted())
             pump_.step([&](auto& core, auto&) {
-                auto const more = receiver_.intervals_queued();
+                auto const more = receiver_.other_progress();
                 core.fetched(receiver_.done() + more, 2 * r->what.digest.bytes + more, pump_.now());
             });
         // A member that receives a snapshot may have kept the log from being cut.
@@ -773,17 +779,23 @@ private:
     }
     bool begin_fetch_job() {
         auto const& raft = *pump_.raft();
-        bool const may_pause = machine_.traits().pauses_for_loads && receiver_.is_load_next();
-        if (may_pause && (machine_.is_busy() || machine_.is_checking() || is_saving()))
+        bool const undoes = receiver_.is_undo_next();
+        bool const may_pause =
+            undoes || (machine_.traits().pauses_for_loads && receiver_.is_load_next());
+        if (may_pause &&
+            (machine_.is_busy() || machine_.is_checking() || is_saving() || is_syncing()))
             return false;
         // A log in repair may need a snapshot beyond its end.
         bool const keeps_later = !space_.is_transfer_refused() || raft.is_repairing();
         if (!receiver_.begin(kept(), keeps_later ? std::nullopt : std::optional{raft.last_index()}))
             return false;
-        if (may_pause && receiver_.has_machine()) {
-            receiver_.guard_load();
-            machine_.rest(true);
-        }
+        if (!may_pause || !receiver_.has_machine()) return true;
+        auto const at = machine_.applied();
+        if (undoes)
+            receiver_.guard(log_id{raft.term_at(at).value_or(term{}), at},
+                            machine_.past().payload_bytes);
+        else receiver_.guard();
+        machine_.rest(true);
         return true;
     }
     void end_fetch_job() {

@@ -77,13 +77,14 @@ inline std::optional<std::uint64_t> expected_digest(machine_traits const& machin
     return is_digest_comparable(machine, head) ? description_of(head).digest : std::nullopt;
 }
 
-/// Call it after a load. Returns one line if the loaded machine has another digest than the saved
-/// one had. A machine that throws is not compared.
+/// Returns one line if the machine that has just loaded this snapshot, or else the one at work, has
+/// another digest than the saved one had. A machine that throws is not compared.
 [[gnu::cold]] inline std::string digest_difference(hosted_machine& machine,
-                                                   snapshot_head const& head) {
+                                                   snapshot_head const& head,
+                                                   bool of_loaded = true) {
     auto const expected = expected_digest(machine.traits(), head);
     std::uint64_t found = 0;
-    if (!expected || machine.state_digest(found, true) || found == *expected) return {};
+    if (!expected || machine.state_digest(found, of_loaded) || found == *expected) return {};
     return codecs::concat(
         {"the state that was loaded from the snapshot at entry ", head.base.at.index.value,
          " differs from the saved one: its state_digest is ", found, ", not ", *expected,
