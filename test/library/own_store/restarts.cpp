@@ -19,6 +19,7 @@
 #include <functional>
 #include <future>
 #include <quorate/node.hpp>
+#include <quorate/node/policies.hpp>
 #include <sstream>
 #include <stdexcept>
 #include <string>
