@@ -32,6 +32,10 @@
 
 namespace quorate::inline v1::driver {
 
+inline void add_note(recovered_log& log, std::string const& text) {
+    log.note += (log.note.empty() ? "" : "; ") + text;
+}
+
 /// Where a start finds the machine.
 struct found_state {
     machine_position position;
@@ -228,9 +232,6 @@ private:
         if (!bad) return {};
         return "cannot record the state of the store, so the next start may load a snapshot: " +
                bad.text;
-    }
-    static void add_note(recovered_log& log, std::string const& text) {
-        log.note += (log.note.empty() ? "" : "; ") + text;
     }
     failure read(recovered_log const& log) {
         if (is_read_) return {};

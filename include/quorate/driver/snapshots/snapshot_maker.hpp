@@ -179,16 +179,10 @@ private:
     /// Reads the snapshot before this one, except for the files whose checksums the draft has
     /// reused. Their damage gets no valid checksums, and `snapshot_check` finds it.
     failure read_unless_reused() {
-        typename store_type::source from;
-        auto bad = shelf_.use([&](store_type& s) { return s.pin(before_, from); });
-        for (std::uint32_t n = 0; !bad && n < before_.digest.chunks; ++n) {
-            if constexpr (linking_draft<draft>)
-                if (draft_->has_reused(n)) continue;
-            snapshot_chunk c;
-            bad = from.read(n, c);
-            if (!bad) bad = saving_.pass(0);
-        }
-        return bad;
+        if constexpr (linking_draft<draft>)
+            return shelf_.verify(before_, saving_, false,
+                                 [this](std::uint32_t n) { return draft_->has_reused(n); });
+        else return shelf_.verify(before_, saving_, false);
     }
     /// Removes the new snapshot if the machine cannot load it (rule: saved-states-load).
     failure check_loads(hosted_machine& machine) {

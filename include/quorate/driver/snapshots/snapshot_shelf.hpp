@@ -86,7 +86,7 @@ public:
         remove_parts([&](snapshot_id const& id) { return id.at.index <= log.base.index; });
         start_->has_found_damage = found.is_damaged;
         auto& out = start_->restored;
-        if (!found.note.empty()) add(log.note, found.note);
+        if (!found.note.empty()) add_note(log, found.note);
         core::term_view const held{log.base, log.last, log.terms};
         auto usable = std::move(found.whole);
         auto const is_beyond = [&](snapshot_id const& id) { return !held.holds(id.at); };
@@ -114,9 +114,9 @@ public:
             if (machine.syncs() && is_ahead && received != all.end() && usable.empty() &&
                 log.base.index)
                 return resume(*received, log, machine);
-            add(log.note,
-                codecs::concat({"the state machine is at entry ", own.at.index.value,
-                                ", which the log does not have, so its state is rebuilt"}));
+            add_note(log,
+                     codecs::concat({"the state machine is at entry ", own.at.index.value,
+                                     ", which the log does not have, so its state is rebuilt"}));
             // It gets only what the log holds durably, and whole snapshots. So if it is ahead
             // without such a one, the log has lost entries, though it looks whole.
             has_lost = is_ahead && received == all.end();
@@ -216,9 +216,16 @@ public:
     }
     /// Reads the whole snapshot, and fails if it is damaged, or if `progress` must end.
     failure verify(snapshot_id const& id, work_progress& progress, bool counts_bytes) {
+        return verify(id, progress, counts_bytes, [](std::uint32_t) { return false; });
+    }
+    /// The same without the chunks for whose numbers `skips` returns true.
+    template <class Predicate>
+    failure verify(snapshot_id const& id, work_progress& progress, bool counts_bytes,
+                   Predicate skips) {
         typename store_type::source from;
         auto bad = use([&](store_type& s) { return s.pin(id, from); });
         for (std::uint32_t n = 0; !bad && n < id.digest.chunks; ++n) {
+            if (skips(n)) continue;
             snapshot_chunk c;
             bad = from.read(n, c);
             if (!bad) bad = progress.pass(counts_bytes ? c.bytes.size() : 0);
@@ -358,7 +365,7 @@ private:
                          : why.code == errc::store_corrupt ? seen.damaged
                                                            : seen.other;
             kind = kind || why;
-            if (why) add(log.note, why.text);
+            if (why) add_note(log, why.text);
             else start_->restored.newest = id;
         }
         return {};
@@ -422,7 +429,7 @@ private:
             if (!bad || bad.code == errc::store_shortage || progress.must_end) return bad;
             if (bad.code == errc::store_corrupt && machine.traits().linking)
                 return shared_damage(bad.text);
-            add(log.note, bad.text);
+            add_note(log, bad.text);
             start_->has_found_damage = true;
             usable.erase(next);
         }
@@ -462,9 +469,6 @@ private:
     }
     /// Always null on a host, whose engine then has no code for it.
     store_history* history() const { return queues_snapshot_jobs<Policies> ? nullptr : history_; }
-    static void add(std::string& note, std::string const& more) {
-        note += (note.empty() ? "" : "; ") + more;
-    }
 
     std::mutex guard_;  ///< protects store_ and parts_
     store_type store_;
