@@ -73,11 +73,9 @@ public:
             if (held.holds(record_.stopped_at) && resume(machine))
                 found = {{log.identity.store, record_.stopped_at}, record_.payload_bytes};
             else if (machine_.resumes && log.last)
-                add_note(log,
-                         record_.token.empty()
-                             ? "this version has no clean stop, so a snapshot replaces the store"
-                             : "the store lacks the token of the last stop, so a snapshot "
-                               "replaces it");
+                add_note(log, std::string{"a snapshot replaces the store, because "} +
+                                  (record_.token.empty() ? "this version has not stopped cleanly"
+                                                         : "it lacks the token of the last stop"));
             return {};
         }
         auto& own = found.position;
@@ -162,9 +160,7 @@ public:
     /// `is_whole`: it has neither failed nor been abandoned. `has_applied`: any entry.
     void on_turn(bool is_whole, bool has_applied) {
         has_broken_turn_ = has_broken_turn_ || !is_whole;
-        if (!is_whole || !has_applied || std::exchange(is_positioned_, true)) return;
-        // A commit may be lost. In place, a load or the importer's first turn has synced one.
-        (machine_.loads_in_place ? due_.position : has_unsynced_position_) = true;
+        if (is_whole && has_applied && !std::exchange(is_positioned_, true)) due_.position = true;
     }
     /// A member has loaded a snapshot of this node, and got another digest.
     void on_refuted() { due_.refutation = true; }
@@ -172,7 +168,7 @@ public:
     void on_stop(log_id at, std::uint64_t payload_bytes) {
         if (!std::exchange(is_running_, false)) return;
         due_.stop = true;
-        due_.position = due_.position || has_unsynced_position_;
+        due_.position = is_positioned_ && machine_.is_durable;
         due_.at = has_broken_turn_ ? log_id{} : at;
         due_.is_broken = has_broken_turn_;
         due_.payload_bytes = payload_bytes;
@@ -194,7 +190,10 @@ public:
         if (failed_ || wrappers_bytes_max < wrappers.size()) token.clear();
         bool const is_open = job_.is_broken && machine_.is_durable && machine_.loads_in_place;
         auto bad = change([&](run_record& r) {
-            if (job_.position && r.state != store_state::loading) r.state = store_state::positioned;
+            // A crash may lose a commit. In place, a load or the importer's first turn has synced.
+            bool const lasts = machine_.loads_in_place || job_.stop;
+            if (job_.position && r.state != store_state::loading)
+                r.state = lasts ? store_state::positioned : store_state::unknown;
             if (job_.refutation) r.refuted = run_record::all;
             if (!job_.stop) return;
             if (is_open) r.state = store_state::uncommitted;
@@ -285,7 +284,6 @@ private:
     bool is_read_ = false;
     bool is_running_ = false;
     bool is_positioned_ = false;
-    bool has_unsynced_position_ = false;
     bool has_broken_turn_ = false;
 };
 
