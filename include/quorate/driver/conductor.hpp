@@ -268,7 +268,7 @@ public:
         auto* const history = snapshots_.history();
         if (!history || a.bad) return;
         bool const runs = may_load && !a.unusable && !scan_failure_;
-        history->end_start(a.log, runs, runs && snapshots_.has_lasting_position());
+        history->end_start(a.log, runs, initial_ && initial_->is_empty);
     }
     /// True if `check_store` has yet to load the machine (rule: listening-precedes-loading).
     [[gnu::cold]] bool listen_before_load(disk_answer& a) {
@@ -301,6 +301,7 @@ public:
         machine_.time().start(options_.core, from.last, pump_.now());
         pump_.start(std::move(from), options_.entropy());
         snapshots_.resume_installation();
+        if (snapshots_.history() && snapshots_.history()->needs_sync()) machine_.sync_next_commit();
         if (!is_hosted && snapshots_.has_lost_count())
             warn(
                 "this node's state is not compared with the others' after a restart; give the "

@@ -25,6 +25,9 @@
 
 namespace quorate::inline v1::driver {
 
+template <class Files>
+concept simulating_files = requires { requires Files::simulates_processes; };
+
 /// The file of a `run_record`, without the type of its file policy. `read` and `write` block.
 class run_file {
 public:
@@ -37,6 +40,8 @@ public:
     }
 
     std::string const& path() const { return path_; }
+    /// In the simulator, each start stands for a new process.
+    bool is_simulated() const { return is_simulated_; }
     /// Leaves `out` empty if the file is missing, or from another store. Fails if it is damaged,
     /// because it may have said that the store is the only complete copy.
     [[gnu::cold]] failure read(incarnation store, std::optional<run_record>& out) {
@@ -62,23 +67,30 @@ private:
     template <class Files>
     explicit run_file(record_file<Files> file)
         : path_{file.path()},
-          file_{new record_file<Files>{std::move(file)},
-                [](void* f) { delete static_cast<record_file<Files>*>(f); }},
-          read_{[](void* f, incarnation store, parts& out) {
-              auto& from = *static_cast<record_file<Files>*>(f);
-              auto bad = from.read(store, out);
-              if (bad || !from.is_damaged()) return bad;
-              return failure{errc::store_corrupt,
-                             from.path() +
-                                 " is damaged, so this node does not know what became of the state "
-                                 "machine's store; delete that file and, unless no other node has "
-                                 "the data, the store too"};
-          }},
-          write_{[](void* f, parts&& all) {
-              auto& to = *static_cast<record_file<Files>*>(f);
-              return to.is_used() ? to.write(std::move(all)) : failure{};
-          }} {}
+          is_simulated_{simulating_files<Files>},
+          file_{new record_file<Files>{std::move(file)}, &destroy<Files>},
+          read_{&read_parts<Files>},
+          write_{&write_parts<Files>} {}
 
+    template <class Files>
+    static void destroy(void* file) {
+        delete static_cast<record_file<Files>*>(file);
+    }
+    template <class Files>
+    static failure read_parts(void* file, incarnation store, parts& out) {
+        auto& from = *static_cast<record_file<Files>*>(file);
+        auto bad = from.read(store, out);
+        if (bad || !from.is_damaged()) return bad;
+        return {errc::store_corrupt,
+                from.path() +
+                    " is damaged, so this node does not know what became of the state machine's "
+                    "store; delete that file, and also the store if other nodes have the data"};
+    }
+    template <class Files>
+    static failure write_parts(void* file, parts&& all) {
+        auto& to = *static_cast<record_file<Files>*>(file);
+        return to.is_used() ? to.write(std::move(all)) : failure{};
+    }
     template <class Files, class Options>
     static std::optional<run_file> first_of([[maybe_unused]] Files const& files,
                                             [[maybe_unused]] Options const& o) {
@@ -95,6 +107,7 @@ private:
     }
 
     std::string path_;
+    bool is_simulated_;
     std::unique_ptr<void, void (*)(void*)> file_;
     failure (*read_)(void*, incarnation, parts&);
     failure (*write_)(void*, parts&&);

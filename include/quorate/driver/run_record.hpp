@@ -18,10 +18,10 @@
 namespace quorate::inline v1::driver {
 
 enum class store_state : std::uint8_t {
-    unknown,      ///< no position is known to be committed
-    positioned,   ///< a durable machine has committed a position
-    loading,      ///< a snapshot is replacing it
-    uncommitted,  ///< a turn has ended without its commit
+    unknown,      ///< it may have data without a position
+    positioned,   ///< it began empty or has synced a position, so it has one if it has data
+    loading,      ///< a snapshot is replacing it, or must do so
+    uncommitted,  ///< as `positioned`, but a turn has ended without its commit
     untracked,    ///< a machine that keeps no position has changed it
     unrecorded,   ///< the log was opened by a program that did not update this record
 };
@@ -43,6 +43,9 @@ struct run_record {
     std::uint64_t payload_bytes = 0;
     std::string wrappers;  ///< the sessions and the time
 
+    bool is_positioned() const {
+        return state == store_state::positioned || state == store_state::uncommitted;
+    }
     /// Whether a position that was committed earlier may be false.
     bool is_doubtful() const {
         return state == store_state::untracked || state == store_state::unrecorded;
@@ -111,7 +114,7 @@ constexpr position_verdict judge_position(run_record const& last, position_facts
     bool const may_be_open = now.loads_in_place && last.process == now.process;
     switch (last.state) {
         case store_state::untracked: return rebuild;
-        case store_state::loading: return if_possible;
+        case store_state::loading:
         case store_state::uncommitted:
             return may_be_open && !now.can_rebuild ? refuse : if_possible;
         case store_state::unrecorded: {

@@ -59,7 +59,7 @@ public:
     /// Call it first. `random` is new for each opening.
     void begin_start(incarnation random) {
         static std::uint64_t const first_in_process = random.low | 1U;
-        process_ = first_in_process;
+        process_ = file_.is_simulated() ? random.low | 1U : first_in_process;
         random_ = random;
     }
     /// Corrects `found`: removes a position that may be false, or adds that of a clean stop.
@@ -79,7 +79,7 @@ public:
             return {};
         }
         auto& own = found.position;
-        if (!own.at.index) return replace_data ? failure{} : check_is_empty(machine);
+        if (!own.at.index) return replace_data || !log.last ? failure{} : check_is_empty(machine);
         bool const is_held = own.store == log.identity.store && held.holds(own.at);
         // The files of a snapshot may have brought the position of another node.
         if (!is_held && !(machine_.loads_in_place && record_.state == store_state::untracked))
@@ -89,7 +89,7 @@ public:
             if (held.holds(id.at)) newest = id.at.index;
         bool const can_rebuild =
             machine_.loads_in_place ? newest && !check_loadable(newest) : newest || !log.base.index;
-        if (record_.process == process_ && has_unrecorded_failure)
+        if (record_.process == process_ && has_unrecorded_failure && record_.is_positioned())
             record_.state = store_state::uncommitted;
         auto const verdict =
             judge_position(record_, {own.at, machine_.loads_in_place, can_rebuild, process_});
@@ -115,25 +115,28 @@ public:
     bool is_unchecked(log_index snapshot) const { return record_.unchecked == snapshot; }
     /// Whether a member has rejected a snapshot that a program of this version has saved here.
     bool is_refuted() const { return record_.refuted == run_record::all; }
-    /// Call it last. `runs`: the machine may get commands now. `has_position`: a start would find
-    /// one.
-    [[gnu::cold]] void end_start(recovered_log& log, bool runs, bool has_position) {
+    /// Call it last. `runs`: the machine may get commands now. `is_empty`: it has no data.
+    [[gnu::cold]] void end_start(recovered_log& log, bool runs, bool is_empty) {
         bool const is_known = !read(log);
         is_read_ = false;
         is_running_ = runs && is_known;
         if (!is_known || (!runs && !record_.start)) return;
         start_ = log.start;
-        is_positioned_ = has_position || !machine_.is_durable;
         auto const bad = change([&](run_record& r) {
             if (!runs) return;
             r.forget_stop();
             r.process = machine_.is_durable ? process_ : 0;
             if (!machine_.is_durable) r.state = store_state::untracked;
-            else if (has_position) r.state = store_state::positioned;
-            else if (!r.is_doubtful()) r.state = store_state::unknown;
+            if (r.is_doubtful()) return;
+            bool const is_positioned = is_empty || (r.is_positioned() && log.last);
+            r.state = is_positioned ? store_state::positioned : store_state::unknown;
         });
+        awaits_commit_ = is_running_ && machine_.is_durable && !record_.is_positioned();
         if (bad) add_note(log, warning(bad));
     }
+    /// After that: whether the first commit must be synced, since a crash could otherwise leave
+    /// data without a position. Only a machine that loads in place certainly can.
+    bool needs_sync() const { return awaits_commit_ && machine_.loads_in_place; }
 
     // ---- loads in place; these block
 
@@ -160,7 +163,7 @@ public:
     /// `is_whole`: it has neither failed nor been abandoned. `has_applied`: any entry.
     void on_turn(bool is_whole, bool has_applied) {
         has_broken_turn_ = has_broken_turn_ || !is_whole;
-        if (is_whole && has_applied && !std::exchange(is_positioned_, true)) due_.position = true;
+        if (is_whole && has_applied && std::exchange(awaits_commit_, false)) due_.position = true;
     }
     /// A member has loaded a snapshot of this node, and got another digest.
     void on_refuted() { due_.refutation = true; }
@@ -168,7 +171,6 @@ public:
     void on_stop(log_id at, std::uint64_t payload_bytes) {
         if (!std::exchange(is_running_, false)) return;
         due_.stop = true;
-        due_.position = is_positioned_ && machine_.is_durable;
         due_.at = has_broken_turn_ ? log_id{} : at;
         due_.is_broken = has_broken_turn_;
         due_.payload_bytes = payload_bytes;
@@ -190,14 +192,12 @@ public:
         if (failed_ || wrappers_bytes_max < wrappers.size()) token.clear();
         bool const is_open = job_.is_broken && machine_.is_durable && machine_.loads_in_place;
         auto bad = change([&](run_record& r) {
-            // A crash may lose a commit. In place, a load or the importer's first turn has synced.
-            bool const lasts = machine_.loads_in_place || job_.stop;
             if (job_.position && r.state != store_state::loading)
-                r.state = lasts ? store_state::positioned : store_state::unknown;
+                r.state = machine_.loads_in_place ? store_state::positioned : store_state::unknown;
             if (job_.refutation) r.refuted = run_record::all;
             if (!job_.stop) return;
-            if (is_open) r.state = store_state::uncommitted;
-            else r.process = 0;
+            if (!is_open) r.process = 0;
+            else r.state = r.is_positioned() ? store_state::uncommitted : store_state::loading;
             r.stopped_at = job_.at;
             if (token.empty()) return;
             r.token = std::move(token);
@@ -258,8 +258,7 @@ private:
     }
     /// A store that has lost its position was deleted, or replaced by data that the log lacks.
     failure check_is_empty(hosted_machine& machine) const {
-        if (record_.state != store_state::positioned && record_.state != store_state::uncommitted)
-            return {};
+        if (!record_.is_positioned()) return {};
         std::optional<state_summary> summary;
         auto found = data_presence::none;
         if (machine.find_data(summary, true, found) || found != data_presence::certain) return {};
@@ -283,7 +282,7 @@ private:
     failure failed_;  ///< belongs to the job
     bool is_read_ = false;
     bool is_running_ = false;
-    bool is_positioned_ = false;
+    bool awaits_commit_ = false;
     bool has_broken_turn_ = false;
 };
 

@@ -65,6 +65,7 @@ public:
 
     class direct_writer;
     using resolver = files;
+    static constexpr bool simulates_processes = true;
 
     /// A simulated disk has no links, and nobody moves its files.
     static std::string resolve(std::string const& path) { return path; }

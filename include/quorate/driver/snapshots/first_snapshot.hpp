@@ -53,9 +53,6 @@ struct first_snapshot {
         if (bad) return pump.fail(std::move(bad));
         machine.start_at(maker.made().at.index, machine.past());
         machine.await_state(false);
-        // Otherwise a crash could leave data without a position (rule: stores-have-a-history).
-        if (snapshots.history() && machine.traits().loads_in_place && machine.hosted().syncs())
-            machine.sync_next_commit();
         snapshots.start_from(maker.made());
         pump.step([&](auto& raft, auto& effects) {
             raft.bootstrap(std::move(first.back().value), pump.now(), effects, maker.made());

@@ -120,11 +120,6 @@ public:
     char const* files_warning() const { return files_warning_; }
     /// Null unless the machine has a store of its own, and the node a directory.
     store_history* history() const { return !is_hosted && history_ ? &*history_ : nullptr; }
-    /// After `restore`: whether a durable machine has found a position, or has synced one.
-    bool has_lasting_position() const {
-        return shelf_.held() || shelf_.interrupted().at.index ||
-               (machine_.traits().loads_in_place && restored_index());
-    }
     bool keeps_log() const { return !is_hosted && !database_ && retention_.keeps_log(); }
     /// Warns if not.
     bool may_replace_log() {
