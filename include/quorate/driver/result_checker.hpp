@@ -6,6 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <memory>
+#include <quorate/codecs/crc32c.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/machine/result_exchange.hpp>
 #include <quorate/driver/machine/turn_results.hpp>
@@ -41,7 +42,7 @@ public:
 
     /// Call it before the callers take these results.
     void record(turn_results const& results) {
-        if (call_) call_->record(exchange_.get(), results);
+        if (call_) call_->record(exchange_.get(), results, &codecs::crc32c);
     }
     /// False if the parcel is about something else.
     template <class Raft, class Network>

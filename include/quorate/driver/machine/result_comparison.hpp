@@ -40,7 +40,8 @@ struct checksum_run {
 
 /// Finds the first entries at which each peer's results differ from this node's, and which nodes
 /// had which result there. It does not decide who is right (rule: states-are-compared).
-template <class History>
+/// `Node` is a parameter so that only a program that compares results instantiates the maps.
+template <class History, class Node = node_id>
 class result_comparison {
 public:
     /// How many differences are listed for each peer.
@@ -100,7 +101,7 @@ public:
     }
 
 private:
-    using checksums_by_node = std::map<node_id, std::uint32_t>;
+    using checksums_by_node = std::map<Node, std::uint32_t>;
 
     /// Calls `f(index, own checksum)` in ascending order.
     template <class F>
@@ -119,7 +120,7 @@ private:
     }
     /// Keeps the entries that are among the first differences of some peer.
     void trim(node_id self) {
-        std::map<node_id, std::size_t> counts;
+        std::map<Node, std::size_t> counts;
         for (auto row = listed_.begin(); row != listed_.end();) {
             auto const own = row->second.at(self);
             bool is_needed = false;

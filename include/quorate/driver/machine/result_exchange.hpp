@@ -62,9 +62,9 @@ public:
         may_have_news_ = true;
     }
     template <class Result>
-    void record(turn_results const& results) {
+    void record(turn_results const& results, checksum_function crc) {
         if (results.at.empty()) return;
-        history_.template record<Result>(results);
+        history_.template record<Result>(results, crc);
         has_new_results_ = true;
     }
 
@@ -242,7 +242,7 @@ struct result_functions {
     void* (*make)();
     void (*destroy)(void*);
     void (*set_members)(void*, member_id, std::span<member_id const>);
-    void (*record)(void*, turn_results const&);
+    void (*record)(void*, turn_results const&, checksum_function);
     void (*receive)(void*, member_id, start_number, bytes_view, result_sender);
     result_report const* (*poll)(void*, instant, result_sender);
     void (*send_newest)(void*, result_sender);
@@ -255,8 +255,8 @@ inline constexpr result_functions result_functions_for{
     [](void* e, member_id self, std::span<member_id const> members) {
         static_cast<Exchange*>(e)->set_members(self, members);
     },
-    [](void* e, turn_results const& results) {
-        static_cast<Exchange*>(e)->template record<Result>(results);
+    [](void* e, turn_results const& results, checksum_function crc) {
+        static_cast<Exchange*>(e)->template record<Result>(results, crc);
     },
     [](void* e, member_id from, start_number start, bytes_view bytes, result_sender out) {
         static_cast<Exchange*>(e)->receive(from, start, bytes, out);

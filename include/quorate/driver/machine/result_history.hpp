@@ -8,11 +8,11 @@
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/encoding_buffer.hpp>
 #include <quorate/codecs/little_endian.hpp>
 #include <quorate/driver/machine/turn_results.hpp>
 #include <quorate/machines/returned_value.hpp>
+#include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <vector>
@@ -27,6 +27,10 @@ namespace quorate::inline v1::driver {
 inline constexpr std::uint32_t no_checksum = 0;
 inline constexpr std::size_t checksum_bytes = sizeof(std::uint32_t);
 
+/// `codecs::crc32c`. The engine passes it, because every file with a state machine includes this
+/// header, and would otherwise compute its tables.
+using checksum_function = std::uint32_t (*)(std::uint32_t, bytes_view);
+
 /// The checksums of the results of the last `Capacity` log entries. Each entry has its own, so they
 /// do not depend on where a replica started, or on how it divided the log into turns.
 template <std::size_t Capacity>
@@ -39,11 +43,11 @@ public:
     /// Call it on the node's strand, which is where a program expects its results to be encoded.
     /// Precondition: they have the type `Result`.
     template <class Result>
-    void record(turn_results const& results) {
+    void record(turn_results const& results, checksum_function crc) {
         assert(results.at.empty() || results.size == sizeof(Result));
         codecs::encoding_buffer buffer;
         auto const* result = reinterpret_cast<Result const*>(results.first);
-        for (auto const at : results.at) add(at, checksum_of(*result++, buffer.out));
+        for (auto const at : results.at) add(at, checksum_of(*result++, buffer.out, crc));
     }
     /// The entries that were skipped since the last call get `no_checksum`.
     void add(log_index at, std::uint32_t checksum) {
@@ -69,13 +73,13 @@ public:
 
 private:
     template <class Result>
-    static std::uint32_t checksum_of(Result const& result, writer& out) {
+    static std::uint32_t checksum_of(Result const& result, writer& out, checksum_function crc) {
         out.clear();
         BOOST_TRY { machines::encode_returned(out, result); }
         BOOST_CATCH(...) { return no_checksum; }
         BOOST_CATCH_END
         // Without the release's byte, the CRC loads words as they were stored, which is faster.
-        auto const checksum = codecs::crc32c(0, out.view().subspan(1));
+        auto const checksum = crc(0, out.view().subspan(1));
         return checksum == no_checksum ? 1 : checksum;
     }
     std::size_t slot_of(log_index at) const {

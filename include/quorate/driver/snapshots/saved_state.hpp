@@ -54,7 +54,7 @@ public:
         else return {this, &take};
     }
     /// Why the draft is incomplete, given the failure of the machine, if any.
-    failure result(failure of_machine) const {
+    failure result(failure const& of_machine) const {
         if (failed_) return failed_;
         return of_machine || !exceeded_ ? of_machine : lack_of_space(needed() - *exceeded_);
     }

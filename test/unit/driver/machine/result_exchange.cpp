@@ -9,6 +9,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/driver/machine/result_exchange.hpp>
 #include <set>
@@ -90,7 +91,8 @@ public:
                                                                : odd->second);
         }
         node.running->record<number_result>(
-            {indexes, reinterpret_cast<std::byte*>(results.data()), sizeof(number_result)});
+            {indexes, reinterpret_cast<std::byte*>(results.data()), sizeof(number_result)},
+            &quorate::codecs::crc32c);
     }
     void apply_all(std::uint64_t upto) {
         for (auto& node : nodes) apply(node, upto);
