@@ -94,7 +94,8 @@ int main(int argc, char** argv) {
                       ("quorate-compared-" + std::to_string(::getpid()));
     constexpr std::size_t pairs = 21;
     for (std::uint32_t const in_flight : {1U, 64U, 1024U}) {
-        auto const writes = std::min(400 * in_flight, 200'000U);
+        // A node takes page faults until it has the checksums of a million entries.
+        auto const writes = in_flight == 1024 ? 1'500'000U : 400 * in_flight;
         std::vector<double> ratios;
         for (std::size_t i = 0; i != pairs; ++i) {
             auto const without = [&] { return writes_per_second<false>(home, in_flight, writes); };
@@ -105,5 +106,6 @@ int main(int argc, char** argv) {
         std::ranges::sort(ratios);
         std::printf("%4u in flight: %.2f of the write rate, with quartiles %.2f and %.2f\n",
                     in_flight, ratios[pairs / 2], ratios[pairs / 4], ratios[3 * pairs / 4]);
+        static_cast<void>(std::fflush(stdout));
     }
 }
