@@ -901,6 +901,7 @@ private:
         if (!is_hosted)
             database_->schedule.bound_held_entries(pump_.raft()->base().index,
                                                    machine_.applied_bytes());
+        if (auto const& r = receiver_.wanted()) database_->schedule.on_fetch(r->what.at.index);
         if (pump_.has_stranded_member()) database_->schedule.ask(compaction_need::soon);
         compact_to_sync(needs_of_members());
         save_for(needs_of_members());  // the compaction may have changed them

@@ -50,9 +50,12 @@ public:
         previous_ = {};
     }
 
+    /// The node fetches this snapshot. If its log overtakes it, the file stays until a sync too.
+    void on_fetch(log_index snapshot) { fetched_ = snapshot; }
     /// `snapshot` is the index of the node's snapshot, which stays until a sync covers it.
     bool is_due(log_index applied, std::uint64_t applied_bytes, log_index snapshot) const {
         if (applied <= synced_.index) return false;
+        if (fetched_ <= applied) snapshot = std::max(snapshot, fetched_);
         return !synced_.index || synced_.index < snapshot || asked_ != compaction_need::none ||
                interval() <= applied_bytes - counted_;
     }
@@ -103,6 +106,7 @@ private:
     log_quota log_;
     log_id syncing_;
     log_id synced_;
+    log_index fetched_;
     log_index previous_;         ///< of the sync before the last one
     std::uint64_t counted_ = 0;  ///< the bytes that were applied when the last sync began
     log_index base_;

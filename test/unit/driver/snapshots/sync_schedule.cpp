@@ -38,6 +38,13 @@ BOOST_AUTO_TEST_CASE(a_sync_is_due_after_an_interval_a_snapshot_or_a_request) {
     BOOST_TEST(s.take_limit({}, {90}, {}).value == 0U);
 }
 
+BOOST_AUTO_TEST_CASE(a_sync_is_due_once_the_log_has_overtaken_a_fetched_snapshot) {
+    auto s = after_two_syncs();
+    s.on_fetch({65});
+    BOOST_TEST(!s.is_due({64}, 640, {}));
+    BOOST_TEST(s.is_due({65}, 650, {}));
+}
+
 BOOST_AUTO_TEST_CASE(silent_members_lose_their_entries_first_and_receivers_last) {
     auto const limit = [](compaction_need need, std::uint64_t log_bytes, std::uint64_t base = 0) {
         auto s = after_two_syncs(log_bytes);
