@@ -138,7 +138,8 @@ BOOST_AUTO_TEST_CASE(requests_have_the_release_of_the_last_marker_in_the_hello) 
     };
     BOOST_TEST(release_of(interface_of<job_queues::first>) == 1);
     BOOST_TEST(release_of(interface_of<job_queues::second>) == 2);
-    BOOST_TEST(release_of(interface_of<job_queues::third>) == int{quorate::codecs::all_releases});
+    // It has every field of the program. Only a request over HTTP has `all_releases`.
+    BOOST_TEST(release_of(interface_of<job_queues::third>) == quorate::codecs::all_releases - 1);
 }
 
 BOOST_AUTO_TEST_CASE(a_bad_frame_does_not_end_the_stream) {
