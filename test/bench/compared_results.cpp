@@ -77,7 +77,8 @@ double writes_per_second(fs::path const& home, std::uint32_t in_flight, std::uin
     };
     double const took = seconds([&] {
         for (std::uint32_t i = 0; i != in_flight; ++i) send_next();
-        while (done < writes) context.run_one();
+        while (done < writes && context.run_one() != 0) {
+        }
     });
     nodes.clear();
     context.run();
