@@ -109,7 +109,7 @@ public:
     std::uint64_t bytes_saved() const {
         return is_busy() ? saving_.bytes.load(std::memory_order_relaxed) : 0;
     }
-    /// The space that the snapshot under way has taken. Linked files take none.
+    /// The space that the current save has taken. Linked files take none.
     std::uint64_t bytes_written() const { return is_verifying() ? 0 : limit_.written.load(); }
 
     // What was made:
