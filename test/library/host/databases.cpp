@@ -125,11 +125,18 @@ struct databases : fleet<default_policies, stored_numbers> {
         auto list = members(ids);
         list.front().priority = 1;
         BOOST_REQUIRE(!create(1, group, list));
+        // A log is compacted to the sync before the last. A replica that applied all writes before
+        // its first sync would have no reason for a second.
+        for (auto const id : ids) BOOST_REQUIRE(eventually([&] { return has_synced(id); }));
         write_more(30);
         for (auto const id : ids) BOOST_REQUIRE(eventually([&] { return base_at(id) != 0; }));
     }
     void write_more(int count) {
         for (int i = 0; i < count; ++i) BOOST_REQUIRE(write(1, group, ++written));
+    }
+    bool has_synced(std::uint64_t id) {
+        auto const node = at(id).find(group);
+        return node && node->status().snapshots.bytes != 0;
     }
     std::uint64_t base_at(std::uint64_t id) {
         auto const node = at(id).find(group);

@@ -45,6 +45,16 @@ BOOST_AUTO_TEST_CASE(a_sync_is_due_once_the_log_has_overtaken_a_fetched_snapshot
     BOOST_TEST(s.is_due({65}, 650, {}));
 }
 
+BOOST_AUTO_TEST_CASE(the_entries_of_the_last_sync_stay_until_space_is_short) {
+    sync_schedule s{100};
+    s.begun({{1}, {60}}, 600);
+    s.ended(0);
+    BOOST_TEST(!s.is_due({60}, 600, {}));
+    BOOST_TEST(s.take_limit({}, {60}, {}).value == 0U);
+    s.ask(compaction_need::soon);
+    BOOST_TEST(s.take_limit({}, {60}, {}).value == 60U);
+}
+
 BOOST_AUTO_TEST_CASE(silent_members_lose_their_entries_first_and_receivers_last) {
     auto const limit = [](compaction_need need, std::uint64_t log_bytes, std::uint64_t base = 0) {
         auto s = after_two_syncs(log_bytes);
