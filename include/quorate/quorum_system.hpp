@@ -33,8 +33,9 @@
 /// encoding.
 ///
 /// Members are bound to slots 0, 1, 2, ... in the order of `members()`, and the argument is a set
-/// of slots. That is fast, and a node that is no member has no slot, so it cannot count. A slot is
-/// local to one value and never an identity: systems of two configurations are compared by node
+/// of slots. That is fast, and a node that is no member has no slot, so it cannot count: the set
+/// never has a slot beyond the members, so `set.size()` counts members. A slot is local to one
+/// value and never an identity: systems of two configurations are compared by node
 /// (rule: nodes-not-slots; Z55).
 namespace quorate::inline v1 {
 
@@ -96,6 +97,11 @@ concept split_quorum_rule = requires(Q const& q, slot_set s) {
     { q.elects(s) } -> std::same_as<bool>;
 };
 
+/// A built-in type that ignores slots without a member by itself, so that nobody need remove them.
+/// It names itself in the alias, because a derived type may answer differently.
+template <class Q>
+concept ignores_unused_slots = std::same_as<typename Q::ignores_unused_slots, Q>;
+
 }  // namespace quorate::inline v1::quorums
 
 namespace quorate::inline v1 {
@@ -124,9 +130,11 @@ concept quorum_rule =
 template <class Q>
 concept quorum_system = std::regular<Q> && quorum_rule<Q>;
 
-/// Do the members in these slots commit?
+/// Do the members in these slots commit? Slots without a member are ignored.
 template <quorum_rule Q>
 constexpr bool commits(Q const& q, slot_set acked) {
+    if constexpr (!quorums::ignores_unused_slots<Q>)
+        acked = acked & slot_set::first(std::ranges::size(q.members()));
     if constexpr (quorums::split_quorum_rule<Q>) return q.commits(acked);
     else {
         QUORATE_WARN_IF_DECLARED(Q, commits,
@@ -137,9 +145,11 @@ constexpr bool commits(Q const& q, slot_set acked) {
     }
 }
 
-/// Do the members in these slots elect?
+/// Do the members in these slots elect? Slots without a member are ignored.
 template <quorum_rule Q>
 constexpr bool elects(Q const& q, slot_set votes) {
+    if constexpr (!quorums::ignores_unused_slots<Q>)
+        votes = votes & slot_set::first(std::ranges::size(q.members()));
     if constexpr (quorums::split_quorum_rule<Q>) return q.elects(votes);
     else {
         QUORATE_WARN_IF_DECLARED(Q, elects,

@@ -60,6 +60,8 @@ class any_of : public quorums::composed_name<quorums::any_of_head, Parts...> {
     using all = quorums::parts<Parts...>;
 
 public:
+    using ignores_unused_slots = any_of;
+
     constexpr any_of() = default;
     /// Precondition: at most 32 members in all, and every commit quorum meets every election
     /// quorum. Otherwise a constant expression does not compile, and a call at run time throws

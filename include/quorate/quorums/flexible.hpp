@@ -87,6 +87,7 @@ namespace quorate::inline v1 {
 /// policy (obligations.hpp).
 class flexible {
 public:
+    using ignores_unused_slots = flexible;
     static constexpr std::string_view name = "flexible";
 
     constexpr flexible() = default;

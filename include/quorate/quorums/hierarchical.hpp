@@ -57,6 +57,8 @@ namespace quorate::inline v1 {
 template <quorum_system Group = majority>
 class hierarchical : public quorums::composed_name<quorums::hierarchical_head, Group> {
 public:
+    using ignores_unused_slots = hierarchical;
+
     static constexpr std::size_t groups_max = 8;
 
     constexpr hierarchical() = default;

@@ -49,6 +49,8 @@ class joint : public quorums::composed_name<quorums::joint_head, Parts...> {
     using all = quorums::parts<Parts...>;
 
 public:
+    using ignores_unused_slots = joint;
+
     constexpr joint() = default;
     /// Precondition: at most 32 members in all. Otherwise a constant expression does not compile,
     /// and a call at run time throws std::invalid_argument.

@@ -43,6 +43,8 @@ class leased : public quorums::composed_name<quorums::leased_head, Rule> {
     static_assert(!quorums::lease_holder<Rule>, "leased: the inner system already has a lease");
 
 public:
+    using ignores_unused_slots = leased;
+
     /// A longer one would keep the next leader from committing for as long.
     static constexpr duration lease_max = std::chrono::seconds{10};
 

@@ -28,6 +28,7 @@ namespace quorate::inline v1 {
 /// no members and no quorum.
 class majority {
 public:
+    using ignores_unused_slots = majority;
     static constexpr std::string_view name = "majority";
 
     constexpr majority() = default;

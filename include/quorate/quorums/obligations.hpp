@@ -32,8 +32,9 @@ namespace quorate::inline v1 {
 
 /// The laws of one system, and then those of a change from a system i to a system j in one step.
 enum class law : std::uint8_t {
-    pure,                ///< the same question has the same answer each time
-    blind_to_strangers,  ///< slots without a member make no difference
+    pure,  ///< the same question has the same answer each time
+    /// Never reported, because a rule is not asked about slots without a member.
+    blind_to_strangers,
     /// A superset of a quorum is a quorum. Otherwise every shortcut here is wrong
     /// (rule: supersets-decide; Z57).
     upward_closed,
@@ -102,16 +103,12 @@ namespace quorate::inline v1::quorums {
 template <quorum_rule Q>
 constexpr void check_rule(Q const& q, question which, truth_table const& table,
                           slot_map const& seats, law_report& report) {
-    auto const differs = [&](law l, truth_table const& other) {
-        auto const only_here = table.beyond(other);
-        auto const odd = only_here ? only_here : other.beyond(table);
-        if (odd) report.add({l, verdict::no, which, seats.places(*odd), {}});
-    };
-    auto const strangers = slot_set{~std::uint64_t{0}} - slot_set::first(table.members());
-    if (!std::is_constant_evaluated()) differs(law::pure, table_of(q, which));
-    differs(law::blind_to_strangers, truth_table{table.members(), [&](slot_set s) {
-                                                     return decides(q, which, s | strangers);
-                                                 }});
+    if (!std::is_constant_evaluated()) {
+        auto const again = table_of(q, which);
+        auto const only_first = table.beyond(again);
+        if (auto const odd = only_first ? only_first : again.beyond(table))
+            report.add({law::pure, verdict::no, which, seats.places(*odd), {}});
+    }
     if (auto const lost = table.step_down())
         report.add({law::upward_closed, verdict::no, which, seats.places(lost->first),
                     seats.places(lost->second)});
@@ -164,8 +161,8 @@ constexpr law_report broken_laws(Q const& q) {
         report.add({law::upward_closed, verdict::too_large, {}, {}, {}});
         return report;
     }
-    // Gates are upward closed and blind to strangers, and all that is in them together decides. So
-    // only the laws about meeting are left.
+    // Gates are upward closed, and all that is in them together decides. So only the laws about
+    // meeting are left.
     report.add(law::commit_meets_election, intersecting(q));
     if constexpr (Terms::elections_must_meet)
         report.add(law::elections_meet, elections_intersect(q));
@@ -214,8 +211,7 @@ constexpr bool lawful(Q const& q) {
         case law::pure:
             return first +
                    " gets different answers on repeated calls: a rule must depend only on the set";
-        case law::blind_to_strangers:
-            return first + " is judged differently with non-members, which must not count";
+        case law::blind_to_strangers: break;
         case law::upward_closed:
             if (b.answer == verdict::too_large)
                 return "cannot check that every superset of a quorum is a quorum: a system with "
@@ -256,9 +252,6 @@ namespace quorate::inline v1::quorums {
 
 // Not constexpr, so that a constant expression that calls one of these does not compile: the
 // compiler's message then shows its name, which says what is wrong.
-[[noreturn]] inline void a_quorum_rule_must_count_no_slots_but_those_of_its_members() {
-    refuse(std::logic_error{"quorate: a quorum rule must count only the slots of its members"});
-}
 [[noreturn]] inline void
 a_superset_of_a_quorum_must_be_a_quorum_and_nothing_but_the_set_may_matter() {
     refuse(std::logic_error{
@@ -276,6 +269,21 @@ every_two_election_quorums_must_meet_or_two_leaders_win_one_sequential_term() {
         "quorate: with sequential terms, any two election quorums must intersect"});
 }
 
+/// Calls the function above that names the first broken law, if there is one.
+constexpr void name_broken_law(law_report const& report) {
+    for (broken_law const& b : report.broken()) {
+        switch (b.which) {
+            case law::all_commit:
+            case law::all_elect: all_members_together_must_commit_and_elect();
+            case law::commit_meets_election:
+                every_commit_quorum_must_meet_every_election_quorum_or_commits_are_lost();
+            case law::elections_meet:
+                every_two_election_quorums_must_meet_or_two_leaders_win_one_sequential_term();
+            default: a_superset_of_a_quorum_must_be_a_quorum_and_nothing_but_the_set_may_matter();
+        }
+    }
+}
+
 }  // namespace quorate::inline v1::quorums
 
 namespace quorate::inline v1 {
@@ -286,23 +294,7 @@ namespace quorate::inline v1 {
 ///     constexpr auto system = proven<sequential_terms>(majority::of(1, 2, 3));
 template <term_policy Terms, quorum_rule Q>
 consteval Q proven(Q q) {
-    auto const report = broken_laws<Terms>(q);
-    for (broken_law const& b : report.broken()) {
-        switch (b.which) {
-            case law::blind_to_strangers:
-                quorums::a_quorum_rule_must_count_no_slots_but_those_of_its_members();
-            case law::all_commit:
-            case law::all_elect: quorums::all_members_together_must_commit_and_elect();
-            case law::commit_meets_election:
-                quorums::every_commit_quorum_must_meet_every_election_quorum_or_commits_are_lost();
-            case law::elections_meet:
-                quorums::
-                    every_two_election_quorums_must_meet_or_two_leaders_win_one_sequential_term();
-            default:
-                quorums::
-                    a_superset_of_a_quorum_must_be_a_quorum_and_nothing_but_the_set_may_matter();
-        }
-    }
+    quorums::name_broken_law(broken_laws<Terms>(q));
     return q;
 }
 
@@ -323,9 +315,6 @@ template <class Q, class Terms>
 consteval bool check_fixed_quorum() {
     if constexpr (fixed_quorum<Q>) {
         constexpr auto laws = broken_laws<Terms>(Q{});
-        static_assert(!laws.breaks(law::blind_to_strangers),
-                      "quorum_system: the rule counts slots that belong to no member; use only set "
-                      "& slot_set::first(members().size())");
         static_assert(!laws.breaks(law::upward_closed),
                       "quorum_system: a superset of a quorum is not a quorum; a rule must not "
                       "reject a set for having more members");

@@ -53,6 +53,8 @@ class one_of : public quorums::composed_name<quorums::one_of_head, Kinds...> {
                   "one_of: each kind must be listed only once");
 
 public:
+    using ignores_unused_slots = one_of;
+
     /// The default value of the first kind.
     constexpr one_of() = default;
     template <class Kind>

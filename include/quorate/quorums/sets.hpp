@@ -26,6 +26,7 @@ namespace quorate::inline v1 {
 /// their masks, so that equal systems over the same members are equal values.
 class sets {
 public:
+    using ignores_unused_slots = sets;
     static constexpr std::string_view name = "sets";
     static constexpr std::size_t sets_max = 64;
 

@@ -50,6 +50,7 @@ namespace quorate::inline v1 {
 /// (obligations.hpp).
 class threshold_tree {
 public:
+    using ignores_unused_slots = threshold_tree;
     static constexpr std::string_view name = "threshold_tree";
 
     constexpr threshold_tree() = default;

@@ -32,6 +32,7 @@ namespace quorate::inline v1 {
 /// on.)
 class tie_break {
 public:
+    using ignores_unused_slots = tie_break;
     static constexpr std::string_view name = "tie_break";
 
     constexpr tie_break() = default;

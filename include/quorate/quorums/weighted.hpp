@@ -50,6 +50,7 @@ namespace quorate::inline v1 {
 /// enough to elect, so two disjoint quorums would exist.
 class weighted {
 public:
+    using ignores_unused_slots = weighted;
     static constexpr std::string_view name = "weighted";
     static constexpr std::uint32_t weight_sum_max = gate_tree::weight_sum_max;
     using id_and_weight = std::pair<std::uint64_t, std::uint32_t>;

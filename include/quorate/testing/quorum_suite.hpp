@@ -65,10 +65,6 @@ public:
                 expect(now || !before, "commits, elects: a superset of a quorum must be a quorum");
                 expect(now == quorums::decides(q_, which, s),
                        "commits, elects: the same set must get the same answer each time");
-                auto const strangers = slot_set{draw()} - slot_set::first(count_);
-                expect(now == quorums::decides(q_, which, s | strangers),
-                       "commits, elects: bits of a slot_set beyond members().size() must not "
-                       "affect the answer");
                 before = now;
             }
             expect(before, "commits, elects: the set of all members must be a quorum");

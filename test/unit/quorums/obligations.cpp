@@ -27,7 +27,7 @@ using namespace quorate_test;
 namespace {
 
 // A majority that believes in a fourth node, which is no member.
-struct gullible {
+struct counts_every_slot {
     static constexpr std::array<node_id, 3> members() { return {{{1}, {2}, {3}}}; }
     constexpr bool is_quorum(slot_set s) const { return s.size() >= 2; }
 };
@@ -150,8 +150,19 @@ BOOST_AUTO_TEST_CASE(a_rule_that_is_not_upward_closed_is_found_inside_others) {
     BOOST_TEST(broken_laws<sequential_terms>(groups).breaks(law::upward_closed));
 }
 
-BOOST_AUTO_TEST_CASE(a_rule_that_counts_strangers_is_refused) {
-    BOOST_TEST(broken_laws<sequential_terms>(gullible{}).breaks(law::blind_to_strangers));
+BOOST_AUTO_TEST_CASE(a_rule_is_never_asked_about_slots_without_a_member) {
+    static_assert(lawful(counts_every_slot{}));
+    slot_set const one_member{0b1111'1001};
+    auto const check = [&](auto const& q) {
+        BOOST_TEST(!commits(q, one_member));
+        BOOST_TEST(!elects(q, one_member));
+        BOOST_TEST(commits(q, slot_set{0b011}));
+    };
+    check(counts_every_slot{});
+    struct derived : majority {
+        bool is_quorum(slot_set s) const { return s.size() >= 2; }
+    };
+    check(derived{majority::of(1, 2, 3)});
 }
 
 BOOST_AUTO_TEST_CASE(a_rule_with_moods_is_refused) {

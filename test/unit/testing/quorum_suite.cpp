@@ -28,7 +28,6 @@ namespace {
 enum class wrong {
     nothing,
     not_closed,
-    counts_strangers,
     moody,
     no_quorum,
     disjoint,
@@ -53,7 +52,6 @@ struct flawed {
     bool is_quorum(slot_set s) const {
         auto const known = (s & slot_set::first(N)).size();
         if (what == wrong::not_closed && known == static_cast<int>(N) - 1) return false;
-        if (what == wrong::counts_strangers) return s.size() >= enough;
         if (what == wrong::moody && known == enough) return (asked++ & 1) == 0;
         if (what == wrong::no_quorum) return false;
         if (what == wrong::disjoint) return known >= enough - 1;
@@ -114,7 +112,6 @@ BOOST_AUTO_TEST_CASE(our_own_systems_pass) {
 BOOST_AUTO_TEST_CASE(each_flaw_is_found) {
     BOOST_TEST(contains(found<5>(wrong::not_closed), "a superset of a quorum must be a quorum"));
     BOOST_TEST(contains(found<5>(wrong::not_closed), "unsafe quorum system: "));
-    BOOST_TEST(contains(found(wrong::counts_strangers), "beyond members().size() must not affect"));
     BOOST_TEST(contains(found(wrong::moody), "must get the same answer each time"));
     BOOST_TEST(contains(found(wrong::no_quorum), "the set of all members must be a quorum"));
     BOOST_TEST(contains(found(wrong::disjoint), "two leaders could win one term"));
@@ -127,8 +124,6 @@ BOOST_AUTO_TEST_CASE(each_flaw_is_found) {
 
 BOOST_AUTO_TEST_CASE(each_flaw_of_a_large_system_is_found) {
     BOOST_TEST(contains(found<20>(wrong::not_closed), "a superset of a quorum must be a quorum"));
-    BOOST_TEST(
-        contains(found<20>(wrong::counts_strangers), "beyond members().size() must not affect"));
     BOOST_TEST(contains(found<20>(wrong::moody), "must get the same answer each time"));
     BOOST_TEST(contains(found<20>(wrong::no_quorum), "the set of all members must be a quorum"));
     BOOST_TEST(
