@@ -25,15 +25,28 @@ template <class R>
 concept node_id_range =
     std::ranges::input_range<R> && std::convertible_to<std::ranges::range_reference_t<R>, node_id>;
 
-/// A list of first members, wanted members or the like: each has an `id`.
+/// A node's ID, as an integer or as a `node_id`. A `char` is none, so a text is not a list of IDs.
+template <class T>
+concept id_like = (std::integral<T> && !std::same_as<T, char>) || std::convertible_to<T, node_id>;
+
+/// A list of IDs, or of values with an `id`, such as first members or wanted members.
 template <class R>
-concept member_list = std::ranges::input_range<R> && requires(std::ranges::range_reference_t<R> m) {
-    { m.id } -> std::convertible_to<node_id>;
-};
+concept member_list =
+    std::ranges::input_range<R> &&
+    (id_like<std::ranges::range_value_t<R>> ||
+     requires(std::ranges::range_value_t<R> m) { requires id_like<decltype(m.id)>; });
+
+/// The ID that an element of a `member_list` has or is.
+template <class T>
+constexpr node_id to_node_id(T const& x) {
+    if constexpr (std::integral<T>) return node_id{static_cast<std::uint64_t>(x)};
+    else if constexpr (requires { x.id; }) return quorums::to_node_id(x.id);
+    else return x;
+}
 
 template <member_list R>
 constexpr auto ids_in(R const& members) {
-    return std::views::transform(members, [](auto const& m) -> node_id { return m.id; });
+    return std::views::transform(members, [](auto const& m) { return quorums::to_node_id(m); });
 }
 
 /// A quorum type that has `Q::of(members)`.

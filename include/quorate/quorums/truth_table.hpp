@@ -83,6 +83,14 @@ public:
                 f(slot_set{(w << 6U) | lowest(rest)});
     }
 
+    /// The rule that accepts a set iff this one rejects the set's complement.
+    constexpr truth_table dual() const {
+        truth_table other = *this;
+        auto const used = slot_set::first(members_ < 6 ? sets() : 64).bits();
+        for (std::size_t w = 0; w < words(); ++w) other.words_[w] = ~complements(w) & used;
+        return other;
+    }
+
     friend constexpr bool operator==(truth_table const&, truth_table const&) = default;
 
 private:
