@@ -180,7 +180,7 @@ BOOST_AUTO_TEST_CASE(each_error_names_its_cause) {
 /// The answers of a rule, by the bits of a set.
 using answers = std::vector<bool>;
 
-/// Makes upward closed rules: lists of sets, and nested thresholds over overlapping ranges of slots.
+/// Makes upward closed rules: nested thresholds over overlapping sets of slots.
 class random_rules {
 public:
     explicit random_rules(std::uint64_t seed) : state_{seed} {}
