@@ -129,7 +129,7 @@ function(quorate_program name)
     quorate_compile(${name} ${ARGN})
 endfunction()
 
-foreach(part compiled hosted catalog client node_ports service serve serve_tls serve_groups
+foreach(part compiled rules hosted catalog client node_ports service serve serve_tls serve_groups
         serve_groups_tls)
     quorate_compile(quorate_${part})
 endforeach()

@@ -117,6 +117,9 @@ quorate_add_compiled_part(catalog HEADERS quorate/catalog_src.hpp SEPARATE CATAL
     LINK quorate::hosted)
 quorate_add_compiled_part(client HEADERS quorate/client_src.hpp SEPARATE CLIENT)
 
+# The engine of a node with rule_policies.
+quorate_add_compiled_part(rules HEADERS quorate/rules_src.hpp SEPARATE COMPILATION)
+
 # The ports of server and admin_server, for any policies. Boost.JSON is an archive member of its
 # own, so the linker leaves it out if the program brings its own. Three parts share these objects;
 # a static library in their place would have to be in the export set of a parent project.

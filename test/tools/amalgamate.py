@@ -40,6 +40,7 @@ OPTIONAL = {
     "QUORATE_WITH_SERVE": set(headers_matching("serve.hpp service/process/serve_main.hpp")),
     "QUORATE_WITH_RAW_NODE": set(parts.headers_of({"raw_kit"})),
     "QUORATE_WITH_CLIENT_ENGINE": set(headers_matching("client_src.hpp")),
+    "QUORATE_WITH_RULES_ENGINE": set(headers_matching("rules_src.hpp")),
 }
 for bundle, (_, enabling_macro, _) in BUNDLES.items():
     if enabling_macro:
@@ -75,7 +76,7 @@ WRAPPERS = {
         "    quorate::hosting::hosted_policies<quorate::default_policies>>;\n#endif\n",
 }
 # Users name these; they need no engine.
-NAMED = set(headers_matching("quorums/ analysis/ observers/"))
+NAMED = set(headers_matching("quorums/ analysis/ observers/ rule_policies.hpp"))
 EMPTY = re.compile(r"^#if.*\n(#else\n)?#endif\n", re.M)
 
 

@@ -161,7 +161,7 @@ PARTS = {
          # Every file that uses a node compiles this, so it does not know the engine.
          "calls": Layer("driver/calls/ driver/machine/", CALLS),
          "driver": Layer("driver/", f"{CALLS} core driver_steps"),
-         "node": Layer("admission.hpp node.hpp src.hpp node/",
+         "node": Layer("admission.hpp node.hpp rule_policies.hpp rules_src.hpp src.hpp node/",
                        f"{NODE} core clocks machines former"),
          "former": Layer(FORMER, f"{COMMON} core status log_stores snapshot_stores observers "
                                  "node_values node"),
