@@ -125,6 +125,9 @@ struct transfer {
 template <class Quorum>
 struct change {
     wanted_membership<Quorum> wanted;
+    /// If this is set, nothing changes. The new nodes are only asked who they are, and the report's
+    /// text is the zone that this one announces.
+    node_id zone_of{};
     change_operation op{};
     std::uint64_t id = 0;
 };

@@ -52,9 +52,9 @@ public:
     change_waiters(Pump& pump, Network& network, machine_traits const& machine)
         : pump_{pump}, network_{network}, machine_{machine} {}
 
-    /// Precondition: the node runs. It asks until `give_up`.
+    /// Precondition: the node runs. It asks until `give_up`. See `requests::change` for `zone_of`.
     void change(wanted_membership<quorum> w, change_operation op, std::uint64_t id, instant now,
-                instant give_up) {
+                instant give_up, node_id zone_of = {}) {
         assert(pump_.raft());
         if (op_)
             return refuse(op, errc::change_in_progress,
@@ -70,6 +70,7 @@ public:
             leads && !wanted_->force ? questions_about(*raft.configuration()) : open_questions{};
         asks_ = true;
         give_up_ = give_up;
+        zone_of_ = zone_of;
         go_on(now);
     }
 
@@ -305,6 +306,8 @@ private:
         auto const& raft = *pump_.raft();
         // The configuration may have changed while this node asked.
         if (auto bad = check(raft)) return end(bad.code, std::move(bad.text));
+        if (zone_of_ && raft.leader() != raft.self()) return end(errc::not_leader, "");
+        if (zone_of_) return end(errc::ok, questions_.zone_of(zone_of_));
         if (((raft.configuration()->era.level | wanted_->level) & levels::with_zones) != 0)
             for (wanted_member& m : wanted_->members)
                 if (auto zone = questions_.zone_of(m.id); !m.zone && !zone.empty())
@@ -335,6 +338,7 @@ private:
     bool asks_ = false;  ///< the core was not asked for the change yet
     open_questions questions_;
     instant give_up_{};
+    node_id zone_of_;
 };
 
 }  // namespace quorate::inline v1::driver
