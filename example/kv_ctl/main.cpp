@@ -65,6 +65,7 @@ std::string usage() {
         out.append(head).append(description).append("\n");
     };
     for (auto const& c : quorate::service::cluster_words) {
+        if (c.verb == quorate::service::cluster_verb::rule) continue;  // kv names no rule
         std::string words{c.word};
         if (!c.arguments.empty()) words.append(" ").append(c.arguments);
         line(words, c.what);

@@ -130,13 +130,13 @@ inline constexpr command_row command_table[] = {
      runner_kind::change, "admin", "--group,--wait", "add a server that was started with --join",
      "First start the server with a new --id, an empty directory and --join (in C++, async_join); "
      "a witness also needs --witness. It catches up before it votes. A learner or spare does not "
-     "vote. If the quorum system is not a plain majority, the server stays a learner until "
-     "'system' includes it.",
+     "vote. Unless the quorum system is a plain majority or follows the program's rule, the server "
+     "stays a learner until 'system' or 'rule' includes it.",
      "add 4 10.0.0.4:7479"},
     {topic::members, "remove", "ID [force]", runner_kind::change, "admin", "--group,--wait",
      "remove a member",
-     "Stop the server only afterwards. If the quorum system is not a plain majority, first exclude "
-     "the member with 'system'.",
+     "Stop the server only afterwards. Unless the quorum system is a plain majority or follows the "
+     "program's rule, first exclude the member with 'system' or 'rule'.",
      "remove 4"},
     {topic::members, "replace", "ID HOST:PORT [store UUID] [witness|server] [force]",
      runner_kind::change, "admin", "--group,--wait",
@@ -149,7 +149,9 @@ inline constexpr command_row command_table[] = {
      "--at 10.0.0.1:7379,10.0.0.9:7379 replace 3 10.0.0.9:7479"},
     {topic::members, "promote", "ID [force]", runner_kind::change, "admin", "--group,--wait",
      "make a learner or spare a voter",
-     "If the quorum system is not a plain majority, use 'system' instead.", "promote 4"},
+     "Unless the quorum system is a plain majority or follows the program's rule, use 'system' or "
+     "'rule' instead.",
+     "promote 4"},
     {topic::members, "demote", "ID [force]", runner_kind::change, "admin", "--group,--wait",
      "make a voter or spare a learner", "A learner gets all writes, but does not vote or lead.",
      "demote 4"},
@@ -166,6 +168,12 @@ inline constexpr command_row command_table[] = {
      "The members that TEXT names become voters, and the other voters become learners "
      "(doc/quorums.md).",
      "system 'majority of (1,2,3)'"},
+    {topic::members, "rule", "[ID]... [force]", runner_kind::change, "admin", "--wait",
+     "adopt the quorum rule of the leader's program",
+     "The IDs become the voters, and the other voters become learners; by default, the voters "
+     "stay. If the program names no rule, its first_quorum chooses the system "
+     "(doc/serve_options.md).",
+     "rule 1 2 3 4 5"},
     {topic::members, "address", "ID HOST:PORT [force]", runner_kind::change, "admin",
      "--group,--wait", "change a member's peer address",
      "First restart the member with its directory and the new --peer.", "address 2 10.0.1.2:7479"},

@@ -161,7 +161,9 @@ inline std::optional<service::cluster_view> read_members(json_tokens body) {
                                .last = {{m->last_term}, {m->last_index}},
                                .protection = m->protection.value_or(""),
                                .autopilot_paused = m->autopilot_paused,
-                               .result_difference = m->result_difference.value_or("")};
+                               .result_difference = m->result_difference.value_or(""),
+                               .rule = m->rule.value_or(""),
+                               .system_warning = m->system_warning.value_or("")};
     if (m->autopilot) view.autopilot = quorate::autopilot_status{.text = *m->autopilot};
     if (m->exposed_ms)
         view.exposed_for =
@@ -196,6 +198,8 @@ inline std::string body_of(service::cluster_request const& r) {
     if (r.learner) m.learner = true;
     if (r.spare) m.spare = true;
     if (r.verb == service::cluster_verb::zone) m.zone = r.zone;
+    if (!r.voters.empty()) m.voters.emplace();
+    for (auto const id : r.voters) m.voters->push_back(id.value);
     if (r.force) m.force = true;
     if (r.plan) m.plan = true;
     if (r.zones.empty()) return body_of(m);

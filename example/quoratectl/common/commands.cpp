@@ -181,6 +181,8 @@ ending run_command(options const& o, server_link const& link) {
                  : ending_of(request.plan ? all.read(make, why_no_leader) : all.at_leader(make));
     if (service::concerns_autopilot(request) && is_unknown_argument(e.error))
         e.error += "; this server is too old for the autopilot: upgrade all servers first";
+    else if (request.verb == service::cluster_verb::rule && is_unknown_argument(e.error))
+        e.error += "; this server is too old for this command: use 'system' instead";
     else if (request.witness && is_unknown_argument(e.error))
         e.error += "; this server is too old for witnesses: upgrade all servers first";
     return e;

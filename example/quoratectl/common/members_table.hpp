@@ -109,10 +109,11 @@ inline std::string members_table(service::cluster_view const& v, std::string con
     auto out = "quorum system: " + service::terminal_text(v.system) + "  (configuration " +
                std::to_string(v.at.index.value) + (v.committed ? "" : ", not committed") +
                ", commit index " + std::to_string(v.commit.value) + ")\n";
+    if (v.rule == "follows") out += "it follows the program's rule\n";
     if (!v.change.empty()) out += "change in progress: " + service::terminal_text(v.change) + "\n";
     out += aligned(rows, [](std::size_t i) { return i == 0 || i == 3 || i == 4; });
-    if (!v.result_difference.empty())
-        out += "\nWARNING: " + service::terminal_text(v.result_difference) + "\n";
+    for (auto const* const warning : {&v.result_difference, &v.system_warning})
+        if (!warning->empty()) out += "\nWARNING: " + service::terminal_text(*warning) + "\n";
     return out + protection_line(v) + autopilot_line(v) + programs_text(v, program);
 }
 

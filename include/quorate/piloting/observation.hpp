@@ -9,6 +9,7 @@
 #include <quorate/membership/deciders.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/node/status.hpp>
+#include <quorate/piloting/rule_follower.hpp>
 #include <quorate/piloting/situation.hpp>
 #include <ranges>
 #include <utility>
@@ -31,6 +32,7 @@ struct observation {
     std::optional<any_quorum> deciding{};  ///< see `situation`
     voter_set listed_voters{};             ///< see `situation`
     voter_set former_voters{};
+    rule_values rule{};
 };
 
 template <class Quorum>
@@ -43,6 +45,18 @@ std::optional<any_quorum> deciding_voters(membership::configuration<Quorum> cons
         held->rule.members(),
         [held](question which, slot_set s) { return quorums::decides(held->rule, which, s); },
         nullptr, nullptr};
+}
+
+/// See `situation::rule`.
+template <class Quorum>
+rule_values followed_rule(rule_function const& rule, membership_report<Quorum> const& r) {
+    if (rule_follower{rule, r}.standing() != rule_standing::follows) return {};
+    return [rule, now = r.configuration.current.quorum](
+               std::vector<first_member> const& voters) -> std::optional<ruled_system> {
+        auto const value = piloting::apply_rule(rule, voters, now).system;
+        if (!value) return std::nullopt;
+        return ruled_system{view_of(*value), piloting::voter_set_of(value).encoded};
+    };
 }
 
 template <class Quorum>

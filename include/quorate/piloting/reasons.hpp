@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/piloting/options.hpp>
+#include <quorate/piloting/ruled_seats.hpp>
 #include <quorate/piloting/seat_search.hpp>
 #include <quorate/piloting/seating.hpp>
 #include <quorate/piloting/situation.hpp>
@@ -113,6 +114,10 @@ inline prospect find_successor(situation const& s, server const& voter, seating&
             why =
                 "with a spare in its place, a write would be in fewer zones; start this server "
                 "again, or a new one in its zone";
+        } else if (s.rule && !ruled_seating_of(s, seats)) {
+            why =
+                "the program's rule allows no spare in its place; start this server again, or a "
+                "new one in its zone, or name other voters with `quoratectl rule`";
         } else if (c->has_failed_change) {
             why = "the last change that used a spare failed; the leader's log has the reason";
         } else if (!may_be_unlisted && unlisted_decide(s.quorum, seats)) {

@@ -13,6 +13,7 @@
 #include <optional>
 #include <quorate/membership/failure_margin.hpp>
 #include <quorate/piloting/options.hpp>
+#include <quorate/piloting/ruled_seats.hpp>
 #include <quorate/piloting/seating.hpp>
 #include <quorate/piloting/situation.hpp>
 #include <quorate/piloting/zone_copies.hpp>
@@ -50,7 +51,8 @@ class seat_search {
 public:
     /// `now` is `seating_of(s)`, without a vacant seat.
     seat_search(situation const& s, autopilot_options const& o, seating const& now)
-        : quorum_{s.quorum},
+        : situation_{s},
+          quorum_{s.quorum},
           options_{o},
           now_{now},
           tried_{now},
@@ -196,8 +198,16 @@ private:
             s[dead_replaced] == 0 && s[votes_returned] == -s[working_voters_kept];
         if ((loses_zone && !only_returns) || s <= best_score_) return;
         if (no_zone_ != 0 && !score_copies(s)) return;
+        if (situation_.rule && !keeps_rule(s)) return;
         best_ = tried_;
         best_score_ = s;
+    }
+    /// The score is that of the present system. So if the rule gives another one, only dead voters
+    /// and lent votes justify the move, and no later search undoes it.
+    bool keeps_rule(score const& s) {
+        work_ += std::size_t{1} << std::min(now_.size(), any_quorum::few_seats);
+        auto const ruled = ruled_seating_of(situation_, tried_);
+        return ruled && (ruled->is_renaming || -s[working_voters_kept] <= s[votes_returned]);
     }
     /// Sets `copies_kept`, and returns whether the seating is allowed and still the best one.
     bool score_copies(score& s) {
@@ -254,6 +264,7 @@ private:
         return s;
     }
 
+    situation const& situation_;
     any_quorum const& quorum_;
     autopilot_options const& options_;
     seating const& now_;

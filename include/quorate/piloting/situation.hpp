@@ -11,6 +11,7 @@
 #include <optional>
 #include <quorate/membership/placement.hpp>
 #include <quorate/node/autopilot_status.hpp>
+#include <quorate/node/start.hpp>
 #include <quorate/piloting/voter_set.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/from_tree.hpp>
@@ -85,6 +86,14 @@ any_quorum view_of(Quorum const& q) {
             [q] { return quorums::is_majority(q); }};
 }
 
+/// The value of the program's rule for some voters.
+struct ruled_system {
+    any_quorum quorum;
+    std::string encoded;  ///< see `voter_set`
+};
+/// Returns nothing if the rule has no safe value for these voters.
+using rule_values = std::function<std::optional<ruled_system>(std::vector<first_member> const&)>;
+
 /// All that a leader's autopilot knows.
 struct situation {
     any_quorum quorum;
@@ -101,6 +110,7 @@ struct situation {
     // Set only until the voters have returned after a restore.
     voter_set listed_voters{};
     voter_set former_voters{};  ///< of the backup
+    rule_values rule{};         ///< empty unless the cluster follows its program's rule
 
     /// Null if the ID is no member's.
     server const* member(node_id id) const {

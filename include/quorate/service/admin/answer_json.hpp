@@ -156,7 +156,9 @@ http_response result_response(payloads::text text, Result const& result,
         .protection = text_or_null(protection_text(v)),
         .autopilot_paused = v.autopilot_paused,
         .autopilot = text_or_null(v.autopilot ? v.autopilot->text : ""),
-        .result_difference = text_or_null(v.result_difference)};
+        .result_difference = text_or_null(v.result_difference),
+        .rule = text_or_null(v.rule),
+        .system_warning = text_or_null(v.system_warning)};
     for (auto const& m : v.members)
         out.members.push_back(to_message(m, runs_old_program(m, v.members)));
     if (v.leads) {

@@ -104,6 +104,8 @@ struct approved_change {
     wanted_membership<Quorum> wanted;
     std::string note;      ///< see `membership_edit`
     std::string newcomer;  ///< likewise
+    /// Nothing is approved yet: ask this node for its zone, and decide again.
+    node_id zone_of{};
 };
 
 /// The steps of a plan with what each survives, and warnings.
@@ -145,19 +147,20 @@ std::string plan_text(membership_report<Quorum> const& now, membership::plan<Quo
 template <class Terms, class Quorum>
 std::variant<cluster_answer, approved_change<Quorum>> decide_change(
     cluster_request const& r, membership_report<Quorum> const& now, node_status const& status,
-    admin_hints const& hints) {
+    admin_hints const& hints, program_rule<Quorum> const& program = {}) {
     if (!now.leads && !r.plan) return not_leader(status, hints);
     if (r.based_on != log_id{} && r.based_on != now.at)
         return change_error(errc::membership_changed, {}, status, hints);
     auto const refusal = [](bool may_pass) {
         return may_pass ? answer_kind::try_again : answer_kind::refused;
     };
-    membership_edit<Quorum> edit{now, hints};
+    membership_edit<Quorum> edit{now, hints, program};
     if (auto bad = edit.apply(r))
         return cluster_answer{refusal(edit.may_be_possible_soon()), bad.code, bad.text};
     if (edit.is_done())
         return cluster_answer{r.plan ? answer_kind::planned : answer_kind::done, errc::ok,
                               edit.note()};
+    if (edit.needs_zone()) return approved_change<Quorum>{edit.wanted(), {}, {}, r.id};
 
     auto const plan = membership::make_plan<Terms>(now, edit.wanted());
     auto const* const steps = std::get_if<0>(&plan);

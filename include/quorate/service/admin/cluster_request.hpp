@@ -37,7 +37,8 @@ enum class cluster_verb : std::uint8_t {
     spare,
     autopilot,  ///< only reads the autopilot's status
     pause,
-    resume
+    resume,
+    rule
 };
 
 /// The verb as a route and `quoratectl` have it.
@@ -45,8 +46,8 @@ inline char const* to_string(cluster_verb verb) {
     constexpr char const* names[] = {"members",  "add",    "remove",  "replace",  "promote",
                                      "demote",   "system", "address", "priority", "upgrade",
                                      "transfer", "move",   "zone",    "spare",    "autopilot",
-                                     "pause",    "resume"};
-    static_assert(std::size(names) == static_cast<std::size_t>(cluster_verb::resume) + 1);
+                                     "pause",    "resume", "rule"};
+    static_assert(std::size(names) == static_cast<std::size_t>(cluster_verb::rule) + 1);
     return names[static_cast<std::size_t>(verb)];
 }
 
@@ -95,14 +96,17 @@ struct cluster_request {
     /// Whether the new member of `add`, `replace` or `move` is a witness. If this is empty, `add`
     /// adds a server, and the others keep the role of the old member.
     std::optional<bool> witness{};
-    bool spare = false;  ///< for `add`: without a vote, and as a spare
-    std::string zone{};  ///< for `zone`; empty removes the member's zone
+    bool spare = false;             ///< for `add`: without a vote, and as a spare
+    std::string zone{};             ///< for `zone`; empty removes the member's zone
+    std::vector<node_id> voters{};  ///< for `rule`; empty means the present ones
+    /// The zone that the new server of `add` or `replace` announces, once the leader has asked it.
+    std::optional<std::string> announced_zone{};
     friend bool operator==(cluster_request const&, cluster_request const&) = default;
 };
 
 /// Whether the request is about the autopilot, zones or spares, which groups of a host lack.
 inline bool concerns_autopilot(cluster_request const& r) {
-    return r.spare || cluster_verb::zone <= r.verb;
+    return r.spare || (cluster_verb::zone <= r.verb && r.verb <= cluster_verb::resume);
 }
 inline constexpr char const* no_autopilot_for_hosts =
     "the groups of a host have no autopilot, zones or spares of their own: use the commands for "
@@ -135,6 +139,7 @@ inline std::string to_text(cluster_request const& r) {
     if (pauses_or_resumes(r.verb)) out += "autopilot ";
     out += to_string(r.verb);
     if (r.id) out += " " + std::to_string(r.id.value);
+    for (auto const id : r.voters) out += " " + std::to_string(id.value);
     if (r.verb == cluster_verb::zone) out += r.zone.empty() ? " none" : " " + r.zone;
     if (r.to) out += " " + std::to_string(r.to.value);
     if (!r.address.empty()) out += " " + r.address;

@@ -119,6 +119,9 @@ struct cluster_view {
     /// Empty unless the reporting node leads and has an autopilot.
     std::optional<autopilot_status> autopilot{};
     std::string result_difference{};  ///< see `node_status`; empty if there is none
+    std::string rule{};               ///< see `payloads::member_list` for this and the next field
+    std::string system_warning{};
+    bool is_rule_due = false;  ///< the majority is provisional, and the voters allow the rule
 
     /// Null if there is no such member.
     member_view const* find(node_id id) const {

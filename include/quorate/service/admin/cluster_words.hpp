@@ -47,6 +47,8 @@ inline constexpr cluster_syntax cluster_words[] = {
      "show what the leader's autopilot sees and will do, or pause or resume it"},
     {"SYSTEM", cluster_verb::system, "text",
      "set the quorum system, such as 'majority of (1,2,3)'"},
+    {"RULE", cluster_verb::rule, "[id]...",
+     "adopt the program's quorum rule, for the present voters or for these"},
     {"ADDRESS", cluster_verb::address, "id host:port",
      "change where the other members reach a member"},
     {"PRIORITY", cluster_verb::priority, "id n",
@@ -105,6 +107,7 @@ private:
         if (r.verb == members || r.verb == upgrade || r.verb == autopilot) return;
         if (pauses_or_resumes(r.verb)) return;
         if (r.verb == system) return system_text(r);
+        if (r.verb == rule) return voters(r);
         if (r.verb == transfer && at_ == words_.size()) return;
         r.id = id();
         if (r.verb == add || r.verb == replace || r.verb == address) r.address = place();
@@ -131,6 +134,14 @@ private:
         r.system = with_plain_blanks(r.system);  // it may come from a file
         if (r.system.empty()) return fail("the quorum system is missing");
         if (auto const bad = refuse_system_syntax(r.system); !bad.empty()) fail(bad);
+    }
+    void voters(cluster_request& r) {
+        while (ok() && at_ < words_.size() && !same_word(words_[at_], "FORCE")) {
+            auto const one = id();
+            if (std::ranges::find(r.voters, one) != r.voters.end())
+                fail(in_quotes(words_[at_ - 1]) + " is listed twice");
+            r.voters.push_back(one);
+        }
     }
 
     std::string zone_name() {

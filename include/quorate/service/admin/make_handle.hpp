@@ -47,10 +47,11 @@ class cluster_call : public std::enable_shared_from_this<cluster_call<Policies>>
     using report = membership_report<quorum>;
 
 public:
-    cluster_call(engine_pointer engine, admin_hints hints, cluster_request request,
-                 callback<cluster_answer> done)
+    cluster_call(engine_pointer engine, admin_hints hints, program_rule<quorum> program,
+                 cluster_request request, callback<cluster_answer> done)
         : engine_{std::move(engine)},
           hints_{std::move(hints)},
+          program_{std::move(program)},
           request_{std::move(request)},
           done_{std::move(done)} {}
 
@@ -71,29 +72,36 @@ private:
                            "add this node there"});
         if (ec) return finish({answer_kind::try_again, code_of(ec), message_of(ec)});
         view_ = service::view_of(now, status);
+        service::describe_rule(*view_, piloting::rule_follower{program_.rule, now});
         if (request_.verb == cluster_verb::members) return finish({});
         if (request_.verb == cluster_verb::autopilot)
             return finish(now.leads ? cluster_answer{} : service::not_leader(status, hints_));
         if (request_.verb == cluster_verb::transfer)
             return transfer(status.state == run_state::running);
-        auto decision = decide_change<typename Policies::terms>(request_, now, status, hints_);
+        auto decision =
+            decide_change<typename Policies::terms>(request_, now, status, hints_, program_);
         if (auto* const answer = std::get_if<cluster_answer>(&decision))
             return finish(std::move(*answer));
         change(std::get<approved_change<quorum>>(std::move(decision)));
     }
     void change(approved_change<quorum> c) {
         auto ended = [self = this->shared_from_this(), note = std::move(c.note),
+                      only_asks = bool{c.zone_of},
                       newcomer = std::move(c.newcomer)](error_code ec, change_report const& r) {
             if (ec)
                 return self->finish(
                     change_error(ec, r, self->engine_->status(), self->hints_, newcomer));
+            if (only_asks) {
+                self->request_.announced_zone = r.text;
+                return self->start();
+            }
             auto const text = keeps_roles(self->request_.verb)
                                   ? note
                                   : r.text + (note.empty() ? "" : "; ") + note;
             self->finish({answer_kind::done, errc::ok, text, r.index});
         };
-        ask_engine<driver::requests::change<quorum>>(engine_, std::move(ended),
-                                                     std::move(c.wanted));
+        ask_engine<driver::requests::change<quorum>>(engine_, std::move(ended), std::move(c.wanted),
+                                                     c.zone_of);
     }
     void transfer(bool is_running) {
         auto ended = [self = this->shared_from_this(), is_running](error_code ec) {
@@ -123,6 +131,7 @@ private:
 
     engine_pointer engine_;
     admin_hints hints_;
+    program_rule<quorum> program_;
     cluster_request request_;
     callback<cluster_answer> done_;
     std::optional<cluster_view> view_;
@@ -165,7 +174,8 @@ inline failure check_announcement(std::string announced_addresses::*which, std::
 
 template <class Policies>
 node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
-                        admin_hints const& hints) {
+                        admin_hints const& hints,
+                        program_rule<quorum_of<Policies>> const& program = {}) {
     static_assert(
         std::constructible_from<boost::asio::any_io_executor, typename Policies::executor>,
         "admin_server: the node's executor must be convertible to asio::any_io_executor");
@@ -173,8 +183,9 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
     h.executor = engine->executor();
     h.group = engine->group();
     h.status = [engine] { return engine->status(); };
-    h.run = [engine, hints](cluster_request r, callback<cluster_answer> done) {
-        std::make_shared<cluster_call<Policies>>(engine, hints, std::move(r), std::move(done))
+    h.run = [engine, hints, program](cluster_request r, callback<cluster_answer> done) {
+        std::make_shared<cluster_call<Policies>>(engine, hints, program, std::move(r),
+                                                 std::move(done))
             ->start();
     };
     h.take_snapshot = [engine](callback<error_code, snapshot_report> done) {

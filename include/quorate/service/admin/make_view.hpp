@@ -9,6 +9,7 @@
 #include <quorate/membership/deciders.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/node/status.hpp>
+#include <quorate/piloting/rule_follower.hpp>
 #include <quorate/quorums/lease.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/admin/system_text.hpp>
@@ -108,6 +109,36 @@ cluster_view view_of(membership_report<Quorum> const& r, node_status const& stat
         v.autopilot = service::view_of(*status.autopilot, v.autopilot_paused);
     for (auto const& m : r.members) v.members.push_back(view_of(m, r.leads, r.last_index, status));
     return v;
+}
+
+/// Adds how the stored system relates to the program's rule.
+template <class Quorum>
+[[gnu::cold]] void describe_rule(cluster_view& v, piloting::rule_follower<Quorum> const& follower) {
+    using enum piloting::rule_standing;
+    auto const standing = follower.standing();
+    if (standing == no_rule) return;
+    v.rule = standing == follows ? "follows" : standing == differs ? "differs" : "provisional";
+    if (standing == follows) return;
+    auto const& [value, why_not] = follower.present();
+    if (standing == differs) {
+        v.system_warning =
+            value ? "the quorum system differs from the program's rule, which gives " +
+                        system_text(*value) +
+                        "; once all servers run this program, adopt it with `quoratectl rule`"
+                  : "the quorum system is not the rule's, and " + why_not +
+                        "; name other voters with `quoratectl rule ID...`";
+        return;
+    }
+    // One voter has only one system. A change would also keep the autopilot from returning the
+    // voters of a backup (rule: voters-return-once).
+    v.is_rule_due = value && v.quorum.voters.size() != 1;
+    if (v.is_rule_due)
+        v.system_warning = "a majority decides until the leader has adopted the program's rule";
+    else if (!value)
+        v.system_warning =
+            "a majority decides until the voters allow the rule: add servers, or store their "
+            "zones; " +
+            why_not;
 }
 
 }  // namespace quorate::inline v1::service

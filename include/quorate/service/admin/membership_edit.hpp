@@ -14,9 +14,11 @@
 #include <quorate/known_types.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/report.hpp>
+#include <quorate/piloting/rule_follower.hpp>
 #include <quorate/service/admin/cluster_words.hpp>
 #include <quorate/service/admin/hints.hpp>
 #include <quorate/service/admin/make_view.hpp>
+#include <quorate/service/admin/program_rule.hpp>
 #include <quorate/service/admin/program_versions.hpp>
 #include <quorate/service/admin/system_text.hpp>
 #include <quorate/types.hpp>
@@ -35,16 +37,21 @@ namespace quorate::inline v1::service {
 /// the first succeeds.
 ///
 /// When a voter is added to a majority or removed from it, the result is the majority of the new
-/// voters. For any other system, the operator must give the new system.
+/// voters. A cluster that follows the program's rule gets that rule's value instead. For any other
+/// system, the operator must give the new system.
 template <class Quorum>
 class membership_edit {
 public:
     /// `now` must outlive this object.
-    explicit membership_edit(membership_report<Quorum> const& now, admin_hints hints = {})
+    explicit membership_edit(membership_report<Quorum> const& now, admin_hints hints = {},
+                             program_rule<Quorum> program = {})
         : now_{now},
           hints_{std::move(hints)},
+          program_{std::move(program)},
           wanted_{now.wanted()},
-          majority_{is_majority(wanted_.quorum)} {}
+          is_adjustable_{follower_.applies() || is_majority(wanted_.quorum)} {}
+    membership_edit(membership_edit const&) = delete;
+    membership_edit& operator=(membership_edit const&) = delete;
 
     /// After success, `wanted()` is the membership to ask for. Errors: change_in_progress,
     /// unknown_node, configuration_invalid.
@@ -65,6 +72,9 @@ public:
     bool may_be_possible_soon() const { return missed_; }
     /// Whether the membership is already as requested; note() says what it is.
     bool is_done() const { return is_done_; }
+    /// Whether the rule needs the zone of the request's new server. Then `wanted()` only serves to
+    /// ask that server; repeat the request with its `announced_zone`.
+    bool needs_zone() const { return needs_zone_; }
     /// The node that has to catch up, for an error.
     std::string const& newcomer() const { return newcomer_; }
     /// What else the operator has to know; empty if nothing.
@@ -79,6 +89,7 @@ private:
             case cluster_verb::promote: return promote(r);
             case cluster_verb::demote: return demote(r);
             case cluster_verb::system: return change_system(r);
+            case cluster_verb::rule: return adopt_rule(r);
             case cluster_verb::address: return change_address(r);
             case cluster_verb::move: return move(r);
             case cluster_verb::priority: return rank(r);
@@ -106,16 +117,19 @@ private:
         if (witness && r.priority.value_or(0) != 0) return has_no_priority(r.id);
         wanted_.members.push_back({r.id, r.address, {}, r.priority.value_or(0), witness});
         if (r.spare) wanted_.members.back().spare = true;
-        if (r.learner || r.spare || votes(r.id)) return "";
-        if (majority_) return with_voter(r.id);
+        if (r.learner || r.spare) return "";
+        if (follower_.applies() && !learn_zone(r)) return "";
+        if (votes(r.id)) return follow_rule_if_moved(r.id);
+        if (is_adjustable_) return with_voter(r.id);
         note_ = name(r.id) +
                 " is a learner; to make it a voter, set a quorum system that includes it, with the "
-                "command 'system'";
+                "command " +
+                system_commands();
         return "";
     }
     std::string remove(cluster_request const& r) {
         if (!find(r.id) && !votes(r.id)) return unknown(r.id);
-        if (votes(r.id) && !majority_) return needs_system(r.id);
+        if (votes(r.id) && !is_adjustable_) return needs_system(r.id);
         std::erase_if(wanted_.members, [&](auto const& m) { return m.id == r.id; });
         return votes(r.id) ? without_voter(r.id) : "";
     }
@@ -154,7 +168,8 @@ private:
         m->store = store;
         set_role(*m, witness);
         wanted_.force = r.force && store;
-        return "";
+        if (!follower_.applies() || !votes(r.id) || wanted_.force || !learn_zone(r)) return "";
+        return follow_rule_if_moved(r.id);
     }
     static void set_role(wanted_member& m, bool witness) {
         m.witness = witness;
@@ -203,11 +218,11 @@ private:
     std::string promote(cluster_request const& r) {
         if (!find(r.id)) return unknown(r.id);
         if (votes(r.id)) return name(r.id) + " is a voter already";
-        return majority_ ? with_voter(r.id) : needs_system(r.id);
+        return is_adjustable_ ? with_voter(r.id) : needs_system(r.id);
     }
     std::string demote(cluster_request const& r) {
         if (!find(r.id)) return unknown(r.id);
-        if (votes(r.id)) return majority_ ? without_voter(r.id) : needs_system(r.id);
+        if (votes(r.id)) return is_adjustable_ ? without_voter(r.id) : needs_system(r.id);
         if (!is_spare(r.id)) return name(r.id) + " is a learner already";
         find(r.id)->spare = false;
         return "";
@@ -217,7 +232,7 @@ private:
         if (!m) return unknown(r.id);
         if (votes(r.id))
             return name(r.id) + " is a voter: first make it a learner, with the command " +
-                   (majority_ ? "'demote'" : "'system'");
+                   (is_adjustable_ ? "'demote'" : system_commands());
         m->spare = true;
         return "";
     }
@@ -230,7 +245,9 @@ private:
         if (auto const& own = reported(r.id)->announced_zone; !own.empty() && own != r.zone)
             note_ += "; but it announces zone " + own +
                      ", which a running autopilot stores again: also change its --zone";
-        return "";
+        if (!follower_.applies() || !votes(r.id)) return "";
+        auto const bad = follow_rule_if_moved(r.id);
+        return bad.empty() || r.force ? "" : bad + "; 'force' stores the zone and keeps the system";
     }
     std::string pause(cluster_request const& r) {
         bool const pauses = r.verb == cluster_verb::pause;
@@ -241,6 +258,22 @@ private:
     }
     [[gnu::cold]] std::string change_system(cluster_request const& r) {
         if (auto bad = read_system(r.system, wanted_.quorum, hints_); !bad.empty()) return bad;
+        return check_new_system();
+    }
+    [[gnu::cold]] std::string adopt_rule(cluster_request const& r) {
+        if (!program_.rule && !program_.first_quorum)
+            return "this program names no quorum rule: set a system with the command 'system'";
+        auto const ids = r.voters.empty() ? voters() : r.voters;
+        for (auto id : ids)
+            if (!find(id)) return name(id) + " is not a member: add it as a learner first";
+        auto const all = new_voters(ids, true);
+        auto value = program_.rule ? follower_.value_for(all) : program_.first_quorum(all);
+        if (!value.system) return value.why_not;
+        wanted_.quorum = std::move(*value.system);
+        store_zones(all);
+        return check_new_system();
+    }
+    [[gnu::cold]] std::string check_new_system() {
         for (auto id : wanted_.quorum.members())
             if (!find(id)) return name(id) + " is not a member: add it as a learner first";
         auto const& next = wanted_.quorum.members();
@@ -348,18 +381,29 @@ private:
     std::string with_voter(node_id id) {
         auto all = voters();
         all.push_back(id);
-        return decide_by_majority_of(
+        return decide_by(
             all, "the cluster has the maximum number of voters: remove or demote one first");
     }
     std::string without_voter(node_id id) {
         auto all = voters();
         std::erase(all, id);
-        return decide_by_majority_of(
-            all, "the last voter cannot be removed or demoted: add another voter first");
+        return decide_by(all,
+                         "the last voter cannot be removed or demoted: add another voter first");
     }
-    [[gnu::cold]] std::string decide_by_majority_of(std::vector<node_id> const& all,
-                                                    char const* otherwise) {
-        auto q = majority_of(all, wanted_.quorum);
+    /// `otherwise` is the error if there are no voters, or too many.
+    [[gnu::cold]] std::string decide_by(std::vector<node_id> const& all, char const* otherwise) {
+        if (all.empty()) return otherwise;
+        if (follower_.applies()) {
+            auto const why_not = follow_rule(all);
+            if (why_not.empty()) return "";
+            if (!is_provisional())
+                return why_not +
+                       "; to change several voters at once, add the new ones as learners, and "
+                       "name all voters in the command 'rule'";
+            add_note("a majority still decides, because " + why_not);
+        }
+        auto q = is_provisional() ? piloting::provisional_majority(all, wanted_.quorum)
+                                  : majority_of(all, wanted_.quorum);
         if (!q) return otherwise;
         std::size_t witnesses = 0;
         for (auto id : all)
@@ -369,6 +413,64 @@ private:
                    "add a server, or use the command 'system' to take the vote from a witness";
         wanted_.quorum = std::move(*q);
         return "";
+    }
+
+    // --- the program's rule
+
+    bool is_provisional() const {
+        return follower_.standing() == piloting::rule_standing::provisional;
+    }
+    /// Gives the request's new server its zone. False if the leader must ask for that first.
+    [[gnu::cold]] bool learn_zone(cluster_request const& r) {
+        if (!follower_.stores_zones()) return true;
+        auto zone = r.announced_zone.value_or("");
+        for (auto const& z : r.zones)
+            if (std::ranges::count(z.nodes, r.id) != 0) zone = z.name;
+        if (!zone.empty()) find(r.id)->zone = zone;
+        else if (r.plan && !votes(r.id))
+            add_note("this assumes that " + name(r.id) + " has no zone; name one with 'plan zone'");
+        needs_zone_ = !r.plan && !r.announced_zone;
+        return !needs_zone_;
+    }
+    /// These voters as they will be after the change.
+    [[gnu::cold]] std::vector<first_member> new_voters(std::vector<node_id> const& ids,
+                                                       bool adds_zones) {
+        auto all = follower_.voters(ids, adds_zones);
+        for (first_member& voter : all)
+            if (auto const* const m = find(voter.id)) {
+                voter.witness = m->witness;
+                voter.zone = m->zone.value_or(voter.zone);
+            }
+        return all;
+    }
+    void store_zones(std::vector<first_member> const& all) {
+        for (first_member const& voter : all)
+            if (auto* const m = find(voter.id); m && !voter.zone.empty()) m->zone = voter.zone;
+    }
+    /// Returns why the rule has no value for these voters, or an empty string.
+    [[gnu::cold]] std::string follow_rule(std::vector<node_id> const& ids) {
+        auto const all = new_voters(ids, is_provisional());
+        auto value = follower_.value_for(all);
+        if (!value.system) return value.why_not;
+        wanted_.quorum = std::move(*value.system);
+        store_zones(all);
+        return "";
+    }
+    /// The voters stay the same, but this one may get another zone. The leader replaces a
+    /// provisional majority by itself.
+    [[gnu::cold]] std::string follow_rule_if_moved(node_id id) {
+        auto const& zone = find(id)->zone;
+        if (follower_.standing() != piloting::rule_standing::follows || !zone ||
+            *zone == now_.configuration.current.placement_of(id).zone)
+            return "";
+        auto why_not = follow_rule(voters());
+        if (!(wanted_.quorum == now_.configuration.current.quorum))
+            add_note("by the program's rule, the new system is " + system_text(wanted_.quorum));
+        return why_not;
+    }
+    void add_note(std::string const& text) { note_ += (note_.empty() ? "" : "; ") + text; }
+    char const* system_commands() const {
+        return program_.rule || program_.first_quorum ? "'rule' or 'system'" : "'system'";
     }
 
     // --- what is wrong
@@ -391,9 +493,8 @@ private:
     }
     std::string needs_system(node_id id) const {
         return "the quorum system " + system_text(now_.configuration.current.quorum) +
-               " cannot be adjusted automatically: first use the command 'system' to set a new "
-               "one " +
-               (votes(id) ? "without " : "with ") + name(id);
+               " cannot be adjusted automatically: first use the command " + system_commands() +
+               " to set a new one " + (votes(id) ? "without " : "with ") + name(id);
     }
     std::string taken(cluster_request const& r) const {
         for (auto const& m : wanted_.members)
@@ -433,8 +534,11 @@ private:
 
     membership_report<Quorum> const& now_;
     admin_hints hints_;
+    program_rule<Quorum> program_;
+    piloting::rule_follower<Quorum> follower_{program_.rule, now_};
     wanted_membership<Quorum> wanted_;
-    bool majority_;
+    bool is_adjustable_;  ///< a change of the voters implies the new system
+    bool needs_zone_ = false;
     bool missed_ = false;
     bool is_unknown_ = false;  ///< the request names a node that is no member
     bool is_done_ = false;

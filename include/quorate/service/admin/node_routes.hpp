@@ -128,6 +128,8 @@ inline constexpr route_row node_routes[] = {
                  "Replaces member `id` by `to` in one change. Leader only.", route_scope::group),
     change_route(cluster_verb::zone, "members/zone", {"id,zone", 2},
                  "Sets a member's zone. Leader only.", route_scope::single_node),
+    change_route(cluster_verb::rule, "members/rule", {"voters"},
+                 "Adopts the program's quorum rule. Leader only.", route_scope::single_node),
     change_route(cluster_verb::spare, "members/spare", {"id", 1},
                  "Makes a member a spare. Leader only.", route_scope::single_node),
     {route_scope::single_node, route_method::get, "autopilot", right::read, on_node<get_autopilot>,

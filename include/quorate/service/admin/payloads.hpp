@@ -36,6 +36,7 @@ struct request {
     std::optional<std::vector<first_member>> members{};
     flag witness{}, spare{};
     text zone{};
+    std::optional<std::vector<std::uint64_t>> voters{};
 };
 
 /// The response to every POST, and every rejection. The field "result" may follow.
@@ -196,6 +197,11 @@ struct member_list {
     /// Which members have returned different results for the same commands, and where first
     /// (doc/repair.md). Null if the node knows of no difference.
     text result_difference{};
+    /// How the quorum system relates to the responding program's rule (doc/serve_options.md):
+    /// `follows`, `differs` or `provisional`. Null if the program names no rule.
+    text rule{};
+    /// Why the cluster does not decide by its intended system, and what to do. Otherwise null.
+    text system_warning{};
 };
 
 struct autopilot_server {

@@ -105,6 +105,13 @@ inline failure read_cluster_request(route_row const& route, std::string_view bod
          .spare = m.spare.value_or(false),
          .zone = m.zone.value_or("")};
     check.refuse("zone", refuse_zone(r.zone));
+    if (m.voters && (m.voters->empty() || quorum_members_max < m.voters->size()))
+        check.refuse("voters", "expected 1 to " + std::to_string(quorum_members_max) + " IDs");
+    else if (m.voters)
+        for (auto const id : *m.voters) {
+            if (std::ranges::count(*m.voters, id) > 1) check.refuse("voters", "lists a node twice");
+            r.voters.push_back(check.id("voters", id));
+        }
     if (r.spare && r.learner) check.refuse("spare", R"(excludes "learner"; give only one)");
     if (m.address) check.refuse("address", refuse_member_address(r.address));
     if (m.system) check.refuse("system", refuse_system_syntax(r.system));

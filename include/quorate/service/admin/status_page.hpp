@@ -181,6 +181,8 @@ inline html verdict_section(page_verdict const& verdict, html const& more) {
     if (status.damage) facts += fact("whole", "The state is damaged", *status.damage);
     if (status.result_difference)
         facts += fact("whole", "Results differ", *status.result_difference);
+    if (view && !view->system_warning.empty())
+        facts += fact("whole", "Quorum system", view->system_warning);
     if (snapshots.failure)
         facts += fact("whole", "The last snapshot failed", snapshots.failure.text);
     if (!status.text.empty()) facts += fact("whole", "Latest message", status.text);

@@ -39,12 +39,9 @@ struct offline_host {
             return program.make_machine({group, o.directory});
         };
     }
-    /// The quorum system in which this host is the only voter. Throws if there is none.
+    /// The quorum system in which this host is the only voter; see `quorum_of_one`.
     quorum_of<Policies> alone() const {
-        if (auto q = service::first_quorum<quorum_of<Policies>>({{options.id, {}}}, {})) return *q;
-        throw std::runtime_error{
-            "this program's quorum type cannot express a majority: its developer must add one with "
-            "one_of"};
+        return service::quorum_of_one<quorum_of<Policies>>({options.id, {}}, {}, false);
     }
     int fail(std::string const& why) const { return print_error(names.program, why); }
 };

@@ -22,12 +22,12 @@
 
 namespace quorate::inline v1::service {
 
-/// See port_openers.hpp.
+/// `open_server` for a program that chooses its quorum systems.
 template <class Policies>
-[[gnu::abi_tag("if_undefined_remove_quorate_separate_host_server")]] failure open_server(
-    boost::intrusive_ptr<driver::engine<Policies>> const& engine, machine_table const& machine,
-    server_options options, opened_port& out) {
-    auto const handle = service::make_handle(engine, options.hints);
+failure open_server_with(program_rule<quorum_of<Policies>> const& program,
+                         boost::intrusive_ptr<driver::engine<Policies>> const& engine,
+                         machine_table const& machine, server_options options, opened_port& out) {
+    auto const handle = service::make_handle(engine, options.hints, program);
     auto find = [engine, own = handle.group](group_id group, node_calls& found) -> failure {
         if (group && group != own) return node_has_only(own);
         found = service::calls_of(engine);
@@ -37,6 +37,14 @@ template <class Policies>
         return service::open_server_port(handle, {std::move(find), handle.group}, machine,
                                          std::move(options), out);
     });
+}
+
+/// See port_openers.hpp.
+template <class Policies>
+[[gnu::abi_tag("if_undefined_remove_quorate_separate_host_server")]] failure open_server(
+    boost::intrusive_ptr<driver::engine<Policies>> const& engine, machine_table const& machine,
+    server_options options, opened_port& out) {
+    return service::open_server_with({}, engine, machine, std::move(options), out);
 }
 
 }  // namespace quorate::inline v1::service

@@ -93,15 +93,17 @@ struct node_controls {
     std::function<std::string()> local_address;
     std::function<failure(std::string)> announce_client_address;
     std::function<bool()> is_exposed{};  ///< optional; see `node_status::exposed`
+    std::function<void()> tick{};        ///< optional; called twice a second
 };
 
 /// The node must outlive the calls of the table.
 template <class Policies>
 node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
-                          quorum_choice<quorum_of<Policies>> choice = {}) {
+                          quorum_choice<quorum_of<Policies>> choice = {},
+                          piloting::rule_lookup<quorum_of<Policies>> follow = {}) {
     using quorum = quorum_of<Policies>;
     namespace requests = driver::requests;
-    auto const start = [engine, choice = std::move(choice)](
+    auto const start = [engine, choice = std::move(choice), follow = std::move(follow)](
                            process_options const& o, callback<error_code, start_report> done) {
         using enum driver::start_call;
         auto const how = o.mode == start_mode::join   ? join
@@ -112,7 +114,8 @@ node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& 
         auto first = has_list ? service::first_quorum(o.members, choice) : quorum{};
         if (!first) return done(errc::configuration_invalid, {.text = no_first_quorum});
         if (!o.zone.empty()) engine->ask(requests::announce{&announced_addresses::zone, o.zone});
-        if (o.autopilot) start_autopilot<void>(piloting::link_to(engine), autopilot_options_of(o));
+        if (o.autopilot)
+            start_autopilot<void>(piloting::link_to(engine, follow), autopilot_options_of(o));
         ask_engine<requests::start<quorum>>(engine, std::move(done), how, o.members,
                                             std::move(*first));
     };

@@ -165,20 +165,16 @@ inline int run_program(int argc, char** argv, process_options& options,
 /// The `main` of a server: `run_program`, which restores or recovers if the options say so.
 template <class Policies>
 int process_main(int argc, char** argv, process_options& options, server_program const& program,
-                 quorum_choice<quorum_of<Policies>> const& choice = {}) {
+                 quorum_choice<quorum_of<Policies>> const& choice = {}, bool has_rule = false) {
     auto whole = program;
     whole.run = [&](server_log& log) {
         if (options.mode != start_mode::recover && options.mode != start_mode::restore)
             return program.run(log);
-        auto const alone = service::first_quorum({{options.id, options.peer}}, choice);
-        if (!alone) {
-            log.error(no_first_quorum);
-            return 1;
-        }
+        auto const alone = service::quorum_of_one({options.id, options.peer}, choice, has_rule);
         if (options.mode == start_mode::recover)
-            return recover_command<Policies>(options, program.names, *alone);
-        return restore_command<Policies>(options, program.names, program.versions, *alone,
-                                         program.make_machine);
+            return recover_command<Policies>(options, program.names, alone, has_rule);
+        return restore_command<Policies>(options, program.names, program.versions, alone,
+                                         program.make_machine, has_rule);
     };
     return run_program(argc, argv, options, whole);
 }

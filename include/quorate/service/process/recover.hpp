@@ -29,7 +29,7 @@ inline constexpr char const* before_recovery =
 /// error, or 3 if it only reported what may be lost because `--yes-lose-data` is missing. Blocks.
 template <class Policies>
 int recover_command(process_options const& o, program_names const& names,
-                    quorum_of<Policies> const& alone) {
+                    quorum_of<Policies> const& alone, bool has_rule = false) {
     typename Policies::log_store::options store;
     store.directory = o.directory;
     auto result = look_at_lost_quorum<Policies>(store, o.id, alone);
@@ -48,7 +48,8 @@ int recover_command(process_options const& o, program_names const& names,
             "other members.\n%s",
             text.c_str(), further_nodes_text(o, names).c_str());
         std::fputs(
-            first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view())
+            first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view(),
+                                                      has_rule, needs_sole_voter(alone, o.id))
                 .c_str(),
             stdout);
         return 0;

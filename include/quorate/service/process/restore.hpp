@@ -93,7 +93,7 @@ inline constexpr char const* after_listed_restore =
 template <class Policies>
 int restore_command(process_options const& o, program_names const& names,
                     backups::state_versions versions, quorum_of<Policies> const& alone,
-                    offline_machine_maker const& make_machine) {
+                    offline_machine_maker const& make_machine, bool has_rule = false) {
     auto const& address = restored_address(o);
     if (auto const error = refuse_restore(o); !error.empty())
         return print_error(names.program, error);
@@ -125,7 +125,8 @@ int restore_command(process_options const& o, program_names const& names,
             "with --skip-ahead.");
     if (o.starts_automatically()) return 0;
     std::fputs(
-        first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view())
+        first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view(),
+                                                  has_rule, needs_sole_voter(alone, o.id))
             .c_str(),
         stdout);
     return 0;

@@ -8,6 +8,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <quorate/service/machine/open_server.hpp>
 #include <quorate/service/process/check_config.hpp>
 #include <quorate/service/process/complete_options.hpp>
@@ -17,11 +18,13 @@
 #include <quorate/service/process/salvage.hpp>
 #include <quorate/service/process/serve_flags.hpp>
 #include <quorate/service/process/served_program.hpp>
+#include <quorate/service/process/served_rule.hpp>
 #include <quorate/service/process/server_process.hpp>
 #include <quorate/service/process/serving_process.hpp>
 #include <quorate/service/process/worker_pool.hpp>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace quorate::inline v1::service {
 
@@ -36,10 +39,18 @@ class served_node {
 
 public:
     using policies = Policies;
+    using quorum = quorum_of<Policies>;
 
     served_node(server_process& process, served_program<Policies> const& program,
                 std::uint64_t entry_bytes_max)
-        : process_{process}, program_{program}, entry_bytes_max_{entry_bytes_max} {}
+        : process_{process}, program_{program}, entry_bytes_max_{entry_bytes_max} {
+        rule_.rule = function_of(program.rule, Policies::terms::elections_must_meet);
+        // Otherwise `quoratectl rule` would replace an operator's system by the default majority.
+        if (first_ || !service::majority_of<quorum>({node_id{1}}))
+            rule_.first_quorum = [choice = first_](std::vector<first_member> const& voters) {
+                return service::chosen_quorum(voters, choice);
+            };
+    }
 
     served_program<Policies> const& program() const { return program_; }
     /// Descriptors that clients leave for the state machine's own files.
@@ -59,6 +70,7 @@ public:
                                                usual_entry_bytes_, of_node.proposal_bytes_max);
         if (!warning.empty()) process_.log().warn(warning);
         auto error = refuse_open_peer_port(o, of_node.transport.listen, serves_tls<Policies>);
+        if (error.empty()) error = choose_first_system(o);
         if (error.empty()) node_ = program_.make_node(executor, std::move(of_node), o);
         return error;
     }
@@ -66,10 +78,19 @@ public:
     // These need the node that `make` has made.
 
     failure open_port(server_options options, opened_port& out) const {
-        return open_server(node_.engine, program_.machine, std::move(options), out);
+        return service::open_server_with(rule_, node_.engine, program_.machine, std::move(options),
+                                         out);
     }
     node_controls controls(opened_port const&) const {
-        return controls_of(node_.engine, program_.first_quorum);
+        if (!rule_.rule) return controls_of(node_.engine, first_);
+        auto all = controls_of(node_.engine, first_, [rule = rule_.rule](auto const& report) {
+            return piloting::followed_rule(rule, report);
+        });
+        all.tick = [watcher = std::make_shared<rule_watcher>(
+                        service::make_handle(node_.engine, {}, rule_), process_.log())] {
+            watcher->poll();
+        };
+        return all;
     }
     std::string metrics() const {
         return to_prometheus(process_.records.numbers, node_.engine->status());
@@ -79,8 +100,18 @@ public:
     }
 
 private:
+    std::string choose_first_system(process_options const& o) {
+        if (first_ || !rule_.rule || o.mode != start_mode::bootstrap) return "";
+        auto value = service::first_system_by<quorum>(rule_.rule, o);
+        if (!value.system) return value.why_not;
+        first_ = [system = *value.system](std::vector<first_member> const&) { return system; };
+        return "";
+    }
+
     server_process& process_;
     served_program<Policies> const& program_;
+    quorum_choice<quorum> first_ = program_.first_quorum;
+    program_rule<quorum> rule_;
     std::uint64_t entry_bytes_max_;
     std::uint64_t usual_entry_bytes_ = 0;
     any_node<Policies> node_;
@@ -124,7 +155,7 @@ int serve_main(int argc, char** argv, served_program<Policies> const& program) {
          .complete = complete,
          .check = check,
          .version = service_version_line(names.program, program.version)},
-        program.first_quorum);
+        program.first_quorum, bool{program.rule});
 }
 
 }  // namespace quorate::inline v1::service

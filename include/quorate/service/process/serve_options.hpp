@@ -9,6 +9,7 @@
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/process/flag.hpp>
 #include <quorate/service/process/serve_policies.hpp>
+#include <quorate/service/process/voting_rule.hpp>
 #include <string>
 #include <vector>
 
@@ -25,8 +26,8 @@ struct chosen_policies {
 namespace quorate::inline v1 {
 
 /// What a program adds to `serve`. The functions run on the thread that has called `serve`, after
-/// the flags were read; the last two only if a server is started. If one throws, the text of the
-/// exception is logged, and the exit code is 1.
+/// the flags were read; `configure` and `use_node` only if a server is started. If one throws
+/// during the start, the text of the exception is logged, and the exit code is 1.
 template <class M, class Choice = serve_policies>
 struct serve_options {
     using policies = typename service::chosen_policies<Choice>::type;
@@ -38,6 +39,7 @@ struct serve_options {
     std::vector<service::flag> flags{};
     /// The quorum system for the members of `--bootstrap`, and for the only member after
     /// `--restore` or `--recover-lost-quorum`. By default a majority, or the type's `of(members)`.
+    /// Without a `rule`, `quoratectl rule` calls it too, and reports an exception.
     std::function<quorum_of<policies>(std::vector<first_member> const&)> first_quorum{};
     /// Changes what the flags have set, before the node and its port are made.
     std::function<void(node_options<policies>&, server_options&)> configure{};
@@ -45,6 +47,9 @@ struct serve_options {
     /// node lives until `serve` returns; handlers that have not run by then are destroyed.
     std::function<void(node_type&)> use_node{};
     std::string version{};  ///< of the program, such as "1.4.2"; see `admin_options::version`
+    /// A quorum rule that follows the voters and their zones. Unless `first_quorum` is set, it also
+    /// gives a new cluster its system. See `voting_rule` for its calls and exceptions.
+    voting_rule rule{};
 };
 
 }  // namespace quorate::inline v1

@@ -33,8 +33,8 @@ int serve_with(int argc, char** argv, serve_options<M, Choice> o, Make make) {
         argc, argv,
         {std::move(o.name), std::move(o.summary), std::move(o.flags), std::move(o.configure),
          std::move(o.first_quorum), service::table_of<sessions<M>>(),
-         backups::state_versions::of<sessions<M>>(), make_node, make_machine,
-         std::move(o.version)});
+         backups::state_versions::of<sessions<M>>(), make_node, make_machine, std::move(o.version),
+         std::move(o.rule)});
 }
 
 }  // namespace quorate::inline v1::service

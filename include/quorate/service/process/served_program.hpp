@@ -15,6 +15,7 @@
 #include <quorate/service/machine/table.hpp>
 #include <quorate/service/process/flag.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/process/voting_rule.hpp>
 #include <string>
 #include <vector>
 
@@ -43,6 +44,7 @@ struct served_program {
         make_node;
     std::function<driver::hosted_machine(process_options const&)> make_machine;
     std::string version{};
+    voting_rule rule{};
 };
 
 /// Does what `serve` describes. Defined in serve_main.hpp.

@@ -208,6 +208,7 @@ private:
         timer_.async_wait([this](error_code ec) {
             if (ec || is_stopping_) return;
             clients_.tick();
+            if (node_.tick) node_.tick();
             files.poll();
             records.log_repeats(options_.id, log_, names_.server);
             tick_later();

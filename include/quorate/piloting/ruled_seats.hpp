@@ -1,0 +1,65 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_PILOTING_RULED_SEATS_HPP
+#define QUORATE_PILOTING_RULED_SEATS_HPP
+
+#include <algorithm>
+#include <cassert>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <quorate/node/start.hpp>
+#include <quorate/piloting/seating.hpp>
+#include <quorate/piloting/situation.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// How the autopilot keeps a cluster on its program's rule while voters and zones change.
+namespace quorate::inline v1::piloting {
+
+struct ruled_seating {
+    std::string encoded;  ///< the rule's value
+    /// It decides like the present system with the new servers in its seats.
+    bool is_renaming = true;
+};
+
+/// The rule's value for these servers. Nothing if there is none, or if those of them that work
+/// would be no quorum. Precondition: `s.rule` is set.
+inline std::optional<ruled_seating> ruled_seating_of(situation const& s, seating const& all) {
+    assert(s.rule);
+    std::vector<first_member> voters;
+    for (server const* const v : all)
+        voters.push_back({v->id, v->address, v->priority, v->witness, false, v->zone});
+    auto value = s.rule(voters);
+    if (!value) return std::nullopt;
+    auto const& next = value->quorum;
+    std::vector<std::size_t> slots;
+    for (server const* const v : all)
+        slots.push_back(
+            static_cast<std::size_t>(std::ranges::find(next.seats, v->id) - next.seats.begin()));
+    auto const in_next = [&](slot_set seats) {
+        slot_set mapped;
+        for (std::size_t slot = 0; slot < all.size(); ++slot)
+            if (seats.contains(slot)) mapped.insert(slots[slot]);
+        return mapped;
+    };
+    auto const working = in_next(seats_where(all, [](server const& v) { return !v.is_failing(); }));
+    if (!next.commits(working) || !next.elects(working)) return std::nullopt;
+    ruled_seating ruled{std::move(value->encoded)};
+    for (std::uint64_t bits = 0; ruled.is_renaming && bits >> all.size() == 0; ++bits) {
+        slot_set const seats{bits};
+        ruled.is_renaming = s.quorum.commits(seats) == next.commits(in_next(seats)) &&
+                            s.quorum.elects(seats) == next.elects(in_next(seats));
+    }
+    return ruled;
+}
+
+}  // namespace quorate::inline v1::piloting
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,126 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_PROCESS_SERVED_RULE_HPP
+#define QUORATE_SERVICE_PROCESS_SERVED_RULE_HPP
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <memory>
+#include <optional>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/piloting/rule_follower.hpp>
+#include <quorate/service/admin/node_handle.hpp>
+#include <quorate/service/process/first_quorum.hpp>
+#include <quorate/service/process/log_line.hpp>
+#include <quorate/service/process/options.hpp>
+#include <quorate/service/process/voting_rule.hpp>
+#include <string>
+#include <utility>
+#include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
+/// What a server process does with `serve_options::rule`.
+namespace quorate::inline v1::service {
+
+/// Catches the rule's exceptions, and remembers its values, because each needs up to 2^16 calls and
+/// the autopilot asks at every tick. The result and its copies belong to one thread.
+[[gnu::cold]] inline piloting::rule_function function_of(voting_rule rule,
+                                                         bool elections_must_meet) {
+    if (!rule) return {};
+    using value = piloting::rule_value<threshold_tree>;
+    auto const known = std::make_shared<std::map<std::string, value>>();
+    return [rule = std::move(rule), elections_must_meet,
+            known](std::vector<first_member> const& members) -> value {
+        constexpr std::size_t known_max = 128;
+        std::vector<voter> voters;
+        std::string key;
+        for (first_member const& m : members) {
+            voters.emplace_back(m.id, m.zone);
+            key += codecs::concat({m.id.value, "=", m.zone, ","});
+        }
+        if (auto const at = known->find(key); at != known->end()) return at->second;
+        threshold_tree tree;
+        auto const why_not =
+            without_exception("it", [&] { return rule.make(voters, elections_must_meet, tree); });
+        if (known->size() == known_max) known->clear();
+        return (*known)[key] = why_not.empty() ? value{tree} : value{std::nullopt, why_not};
+    };
+}
+
+/// The quorum system for the list of `--bootstrap` or `--found`, or why the server must not start.
+///
+/// The zones are not known before the servers have met. If they may matter, the cluster begins with
+/// a provisional majority, which its leader replaces. So does one server, since it can only grow,
+/// and so does `--found`, whose list must not keep a server with data from starting.
+template <class Quorum>
+[[gnu::cold]] piloting::rule_value<Quorum> first_system_by(piloting::rule_function const& rule,
+                                                           process_options const& o) {
+    auto voters = o.members;
+    std::erase_if(voters, [](first_member const& m) { return m.spare; });
+    auto value = piloting::apply_rule<Quorum>(rule, voters);
+    if (!value.system && o.zone.empty() && !o.may_have_data && 1 < voters.size())
+        return {std::nullopt, "--bootstrap: " + value.why_not +
+                                  "; if the rule needs zones, give --zone to every server"};
+    auto const stays_the_same = [&](bool in_one_zone) {
+        for (first_member& m : voters)
+            m.zone = in_one_zone || m.id == o.id ? o.zone : codecs::concat({o.zone, m.id.value});
+        return piloting::apply_rule<Quorum>(rule, voters).system == value.system;
+    };
+    if (value.system && (o.zone.empty() || (stays_the_same(true) && stays_the_same(false))))
+        return value;
+    std::vector<node_id> ids(voters.size());
+    std::ranges::transform(voters, ids.begin(), &first_member::id);
+    return {piloting::provisional_majority<Quorum>(ids), no_first_quorum};
+}
+
+/// Logs when the cluster does not decide by the program's rule. At the leader, it replaces a
+/// provisional majority once the voters allow the rule. It belongs to the node's thread, and the
+/// log must outlive the node.
+class rule_watcher : public std::enable_shared_from_this<rule_watcher> {
+public:
+    rule_watcher(node_handle node, server_log& log) : node_{std::move(node)}, log_{log} {}
+
+    /// Call it periodically.
+    void poll() {
+        if (!is_asking_) ask({}, &rule_watcher::on_members);
+    }
+
+private:
+    void ask(cluster_request request, void (rule_watcher::*next)(cluster_answer const&)) {
+        is_asking_ = true;
+        node_.run(std::move(request), [self = shared_from_this(), next](cluster_answer const& a) {
+            self->is_asking_ = false;
+            (*self.*next)(a);
+        });
+    }
+    void on_members(cluster_answer const& a) {
+        if (!a.view || !a.view->committed || !a.view->change.empty()) return;
+        auto const& v = *a.view;
+        if (std::exchange(warning_, v.system_warning) != v.system_warning) {
+            if (!warning_.empty()) log_.warn(warning_);
+            else if (v.rule == "follows") log_.info("the quorum system follows the program's rule");
+        }
+        if (v.leads && v.is_rule_due)
+            ask({.verb = cluster_verb::rule, .based_on = v.at}, &rule_watcher::on_adopted);
+    }
+    void on_adopted(cluster_answer const& a) {
+        if (a.kind == answer_kind::done) log_.info("adopted the program's rule: " + a.text);
+        else if (a.kind == answer_kind::refused && std::exchange(refusal_, a.text) != a.text)
+            log_.warn("cannot adopt the program's rule yet: " + a.text);
+    }
+
+    node_handle node_;
+    server_log& log_;
+    std::string warning_;  ///< the last one
+    std::string refusal_;  ///< the last one
+    bool is_asking_ = false;
+};
+
+}  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
+
+#endif

@@ -1,0 +1,71 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <boost/test/unit_test.hpp>
+#include <optional>
+#include <quorate/piloting/decision.hpp>
+#include <quorate/piloting/ruled_seats.hpp>
+#include <quorate/quorums/rule_of.hpp>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include "servers.hpp"
+
+BOOST_AUTO_TEST_SUITE(piloting_ruled_seats)
+
+using namespace piloting_test;
+using quorate::piloting::decide;
+using quorate::piloting::ruled_system;
+using quorate::piloting::server;
+
+namespace {
+
+/// The cluster follows the rule "a majority in `zones` zones". Systems are encoded as their texts.
+situation ruled(int zones, std::string_view system, std::vector<server> servers) {
+    auto s = situation_of(system, std::move(servers));
+    s.rule = [zones](auto const& members) -> std::optional<ruled_system> {
+        std::vector<quorate::voter> voters;
+        voters.reserve(members.size());
+        for (auto const& m : members) voters.emplace_back(m.id, m.zone);
+        auto const rule = [zones](quorate::votes v) {
+            return v.count() * 2 > v.total() && v.zones() >= 2 && v.total_zones() >= zones;
+        };
+        quorate::threshold_tree tree;
+        if (quorate::quorums::make_rule(voters, rule, nullptr, true, tree)) return std::nullopt;
+        return ruled_system{quorate::piloting::view_of(tree), tree.text()};
+    };
+    return s;
+}
+std::string next_system(situation const& s) {
+    auto const c = decide(s, {});
+    return c ? c->system : "no change";
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(a_spare_in_another_zone_gets_a_vote_by_the_rule) {
+    std::vector const servers{voter(1, "a"), voter(2, "b"), dead(voter(3, "c")), spare(4, "a")};
+    BOOST_TEST(next_system(ruled(2, three, servers)) == "2 of (2, 1 of (1, 4))");
+    auto const without_value = ruled(3, three, servers);
+    BOOST_TEST(next_system(without_value) == "no change");
+    BOOST_TEST(contains(quorate::piloting::prospects_of(without_value, {}).at(0).obstacle,
+                        "the program's rule allows no spare"));
+}
+
+BOOST_AUTO_TEST_CASE(a_lent_vote_returns_by_the_rule) {
+    auto holder = voter(4, "a");
+    holder.lent_vote = {{4}, "c", false};
+    auto const s =
+        ruled(2, "2 of (2, 1 of (1, 4))", {voter(1, "a"), voter(2, "b"), spare(3, "c"), holder});
+    BOOST_TEST(next_system(s) == three);
+}
+
+BOOST_AUTO_TEST_CASE(a_voter_that_moves_to_another_zone_changes_the_system) {
+    auto moved = voter(3, "c");
+    moved.announced_zone = "a";
+    BOOST_TEST(next_system(ruled(2, three, {voter(1, "a"), voter(2, "b"), moved})) ==
+               "2 of (2, 1 of (1, 3))");
+    BOOST_TEST(next_system(ruled(3, three, {voter(1, "a"), voter(2, "b"), moved})) == "");
+}
+
+BOOST_AUTO_TEST_SUITE_END()
