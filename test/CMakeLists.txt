@@ -127,6 +127,14 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
 
     quorate_program(serve_sample servers/serve/sample.cpp WITHOUT_BASE LINK quorate::serve_tls)
     quorate_check(serve 300 "${here}/servers/serve/run" <serve_sample> <quoratectl> <stock>)
+    quorate_program(rule_server servers/serve/rule_server.cpp WITHOUT_BASE LINK quorate::serve)
+    quorate_check(rule_life 300 "${here}/servers/serve/rule_life.py" function <rule_server>
+        <quoratectl>)
+    quorate_program(own_type_server servers/serve/rule_server.cpp EXCLUDE_FROM_ALL LINK
+        quorate::service)
+    target_compile_definitions(own_type_server PRIVATE OWN_TYPE)
+    quorate_check(own_type_life 300 LONG "${here}/servers/serve/rule_life.py" type
+        <own_type_server> <quoratectl>)
     quorate_check(no_host_code 60 "${here}/compile/no_host_code.py" <shard_server> <stock>
         <quorate_witness>)
     quorate_check(serve_importing 300 "${here}/servers/serve/importing.py" <serve_sample>)
