@@ -100,7 +100,7 @@ concept rule_function = requires(F& f, votes set) {
 template <class Commits, class Elects>
 struct function_system {
     id_list const& list;
-    electorate& voters;
+    voter_table& voters;
     Commits& commit_function;
     Elects& elect_function;
 
@@ -115,7 +115,6 @@ struct function_system {
 // Not constexpr, so that a constant expression that calls one of these does not compile: the
 // compiler's message then shows its name, which says what is wrong.
 inline void a_constexpr_rule_has_at_most_9_voters_so_declare_it_const_instead() {}
-inline void this_rule_is_too_complex_for_constexpr_so_declare_it_const_instead() {}
 inline void a_rule_has_at_most_16_voters_so_use_a_built_in_type_or_your_own() {}
 inline void the_rule_asks_about_a_node_that_is_not_among_its_voters() {}
 inline void the_rule_asks_about_a_zone_that_has_no_voter() {}
@@ -150,7 +149,7 @@ constexpr rule_error make_tree(id_list const& list, truth_table const& commits,
     if (!idle.empty())
         return {rule_fault::idle_voter,
                 list.ids()[static_cast<std::size_t>(std::countr_zero(idle.bits()))]};
-    // The tree's constructor is the only judge of its invariant, although the laws hold.
+    // This cannot fail for lawful rules, but is the only way to make a tree.
     if (threshold_tree::make({list, *commit, *elect}, out)) return {rule_fault::too_many_gates};
     return {};
 }
@@ -171,7 +170,7 @@ constexpr rule_error make_rule(std::span<voter const> voters, Commits commits, E
     auto const list = id_list::make(ids_in(voters));
     if (!list) return {rule_fault::invalid_voters};
 
-    electorate known{*list, voters};
+    voter_table known{*list, voters};
     function_system<Commits, Elects> const system{*list, known, commits, elects};
     auto const convert = [&](truth_table const& writes, truth_table const& elections) {
         if (known.unknown_id) return rule_error{rule_fault::unknown_voter, *known.unknown_id};
@@ -234,6 +233,9 @@ namespace quorate::inline v1 {
 /// Throws `std::invalid_argument` if the rule is unsafe, asks about an unknown voter or zone,
 /// ignores a voter, or exceeds a limit. For an unsafe rule, the message has the sets that show it.
 /// A constant expression does not compile instead, and the compiler's message names the reason.
+/// Constants also have to stay within the compiler's limit on steps. A rule that is too irregular
+/// for that gets a named error, but a very slow function may reach the limit itself. In both cases,
+/// declare the result `const` instead of `constexpr`.
 template <term_policy Terms = sequential_terms,
           quorums::member_list Members = std::initializer_list<voter>, class Commits,
           class Elects = std::nullptr_t>

@@ -10,12 +10,17 @@
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/truth_table.hpp>
+#include <type_traits>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
 
 /// Finds a small tree of thresholds that gives the answers of a truth table.
 namespace quorate::inline v1::quorums {
+
+/// Not constexpr, so that a constant expression that calls it does not compile: the compiler's
+/// message then shows this name, which says what is wrong.
+inline void this_rule_is_too_irregular_for_constexpr_so_declare_it_const_instead() {}
 
 /// Builds one candidate tree for a rule.
 ///
@@ -53,6 +58,8 @@ public:
             while (i < count && size(shape & ranges[i]) < size(shapes[i])) ++i;
             if (i < count) continue;
             if (count == gate_tree::gates_max) return std::nullopt;
+            if (std::is_constant_evaluated() && count << rule_->members() >= constant_work_max)
+                this_rule_is_too_irregular_for_constexpr_so_declare_it_const_instead();
             shapes[count] = shape;
             ranges[count++] = range_of(shape);
         }
@@ -71,6 +78,9 @@ private:
     /// otherwise the gate `folded_[i - members_max]`.
     using mask = std::uint32_t;
     static constexpr std::size_t members_max = truth_table::members_max;
+    /// Finding and checking a tree takes time in proportion to its alternatives times the sets of
+    /// members. Up to this product, that stays within clang's default limit for a constant.
+    static constexpr std::size_t constant_work_max = 8192;
     struct folded_gate {
         mask inputs = 0;
         std::uint32_t threshold = 0;

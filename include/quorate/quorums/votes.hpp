@@ -49,21 +49,22 @@ private:
 
 /// The voters that a rule is applied to. It records an ID or a zone that the rule asks about in
 /// vain. It has plain arrays, because a constant expression searches them for every set.
-struct electorate {
+struct voter_table {
     struct zone {
-        std::string_view name;
+        char const* chars = nullptr;
+        std::size_t length = 0;
         slot_set members;
     };
 
     /// Precondition: `list` has the IDs of `voters`, which are at most 16.
-    constexpr electorate(id_list const& list, std::span<voter const> voters) : size{list.size()} {
+    constexpr voter_table(id_list const& list, std::span<voter const> voters) : size{list.size()} {
         assert(size == voters.size() && size <= truth_table::members_max);
         for (voter const& v : voters) {
             auto const slot = list.slot_of(v.id).value_or(0);
             ids[slot] = v.id.value;
             if (v.zone.empty()) continue;
             auto const at = find_zone(v.zone);
-            if (at == zone_count) zones[zone_count++].name = v.zone;
+            if (at == zone_count) zones[zone_count++] = {v.zone.data(), v.zone.size(), {}};
             zones[at].members.insert(slot);
         }
     }
@@ -75,9 +76,17 @@ struct electorate {
     }
     /// The index of this zone, or `zone_count`. The zone at that index has no members.
     constexpr std::size_t find_zone(std::string_view name) const {
-        std::size_t at = 0;
-        while (at < zone_count && zones[at].name != name) ++at;
-        return at;
+        // Names tend to differ at their ends. This loop also takes far fewer steps of a constant
+        // expression than == does.
+        auto const* const chars = name.data();
+        auto const length = name.size();
+        for (std::size_t at = 0; at < zone_count; ++at) {
+            if (zones[at].length != length) continue;
+            auto left = length;
+            while (left != 0 && zones[at].chars[left - 1] == chars[left - 1]) --left;
+            if (left == 0) return at;
+        }
+        return zone_count;
     }
 
     std::uint64_t ids[truth_table::members_max] = {};  ///< by slot
@@ -101,7 +110,7 @@ namespace quorate::inline v1 {
 class votes {
 public:
     /// For the library only; `rule_of` makes the values.
-    constexpr votes(quorums::electorate& voters, slot_set set) : voters_{&voters}, set_{set} {}
+    constexpr votes(quorums::voter_table& voters, slot_set set) : voters_{&voters}, set_{set} {}
 
     /// Whether this voter is in the set.
     template <quorums::id_like Id>
@@ -155,7 +164,7 @@ public:
     constexpr int total_zones() const { return static_cast<int>(voters_->zone_count); }
 
 private:
-    quorums::electorate* voters_;
+    quorums::voter_table* voters_;
     slot_set set_;
 };
 
