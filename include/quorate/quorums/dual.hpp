@@ -90,7 +90,7 @@ public:
     constexpr completed_rule() = default;
     constexpr completed_rule(Rule rule) : rule_{std::move(rule)} {}
     /// The inner rule's `of(members)`, if it has one.
-    template <member_list R>
+    template <member_list R = braced_ids>
         requires made_of<Rule, R>
     static constexpr completed_rule of(R const& members) {
         return Rule::of(members);

@@ -104,12 +104,12 @@ public:
         return flexible{std::array{node_id{static_cast<std::uint64_t>(ids)}...}, t};
     }
     /// flexible::of({.commit = 2, .elect = 3}, members): the rule over these members.
-    template <quorums::member_list R>
+    template <quorums::member_list R = quorums::braced_ids>
     static constexpr flexible of(thresholds t, R const& members) {
         return flexible{quorums::ids_in(members), t};
     }
     /// flexible::of(members): more than half of them commit, and more than half elect.
-    template <quorums::member_list R>
+    template <quorums::member_list R = quorums::braced_ids>
     static constexpr flexible of(R const& members) {
         auto const list = quorums::checked_members(id_list::make(quorums::ids_in(members)));
         return flexible{list.ids(), thresholds::majority_of(list.size())};

@@ -8,6 +8,7 @@
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
+#include <initializer_list>
 #include <optional>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
@@ -35,6 +36,9 @@ concept member_list =
     std::ranges::input_range<R> &&
     (id_like<std::ranges::range_value_t<R>> ||
      requires(std::ranges::range_value_t<R> m) { requires id_like<decltype(m.id)>; });
+
+/// The type of a `member_list` that is written as `{1, 2, 3}`.
+using braced_ids = std::initializer_list<std::uint64_t>;
 
 /// The ID that an element of a `member_list` has or is.
 template <class T>

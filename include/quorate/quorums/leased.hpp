@@ -57,7 +57,7 @@ public:
             quorums::refuse(std::invalid_argument{"leased: a lease must be 0 to 10 seconds"});
     }
     /// leased<majority>::of(members, 750ms): the inner rule over these members.
-    template <quorums::member_list R>
+    template <quorums::member_list R = quorums::braced_ids>
         requires quorums::made_of<Rule, R>
     static constexpr leased of(R const& members, duration lease) {
         return leased{Rule::of(members), lease};

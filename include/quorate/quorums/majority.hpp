@@ -45,8 +45,8 @@ public:
     static constexpr majority of(Ids... ids) {
         return majority{node_id{static_cast<std::uint64_t>(ids)}...};
     }
-    /// majority::of(members): of all in a list of first members, wanted members or the like.
-    template <quorums::member_list R>
+    /// majority::of(members): of all in a list of IDs, first members, wanted members or the like.
+    template <quorums::member_list R = quorums::braced_ids>
     static constexpr majority of(R const& members) {
         return majority{quorums::ids_in(members)};
     }

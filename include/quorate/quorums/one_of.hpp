@@ -63,7 +63,7 @@ public:
         note_members();
     }
     /// one_of::of(members): the first kind that can be made from a list of members alone.
-    template <quorums::member_list R>
+    template <quorums::member_list R = quorums::braced_ids>
         requires(quorums::made_of<Kinds, R> || ...)
     static constexpr one_of of(R const& members) {
         return first_made_of<Kinds...>(members);

@@ -16,6 +16,7 @@
 #include <quorate/quorums/id_list.hpp>
 #include <quorate/quorums/other_kind.hpp>
 #include <quorate/types.hpp>
+#include <ranges>
 #include <span>
 #include <string_view>
 
@@ -39,6 +40,12 @@ public:
 
     /// sets::of({{1, 2}, {2, 3}, {1, 3}})
     static constexpr sets of(std::initializer_list<std::initializer_list<std::uint64_t>> list);
+    /// sets::of(lists): any range of ranges of IDs.
+    template <std::ranges::forward_range Lists>
+        requires quorums::id_like<std::ranges::range_value_t<std::ranges::range_value_t<Lists>>>
+    static constexpr sets of(Lists const& lists) {
+        return quorums::checked_members(make(lists));
+    }
     /// For sets from outside, as any range of ranges of ids: nothing if the precondition does not
     /// hold.
     template <class Lists>

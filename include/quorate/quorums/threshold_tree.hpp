@@ -59,7 +59,7 @@ public:
     /// std::invalid_argument, which says where and why.
     static constexpr threshold_tree of(std::string_view text);
     /// threshold_tree::of(members): a majority of these members.
-    template <quorums::member_list R>
+    template <quorums::member_list R = quorums::braced_ids>
     static constexpr threshold_tree of(R const& members) {
         return quorums::checked_members(from(majority::of(members)));
     }

@@ -49,13 +49,13 @@ public:
         return tie_break{std::array{first, node_id{static_cast<std::uint64_t>(others)}...}, first};
     }
     /// tie_break::of(members): the rule over these members; the lowest id breaks ties.
-    template <quorums::member_list R>
+    template <quorums::member_list R = quorums::braced_ids>
     static constexpr tie_break of(R const& members) {
         auto const list = quorums::checked_members(id_list::make(quorums::ids_in(members)));
         return tie_break{list.ids(), list.ids().front()};
     }
     /// tie_break::of({2}, members): the breaker must be in the list.
-    template <quorums::member_list R>
+    template <quorums::member_list R = quorums::braced_ids>
     static constexpr tie_break of(node_id breaker, R const& members) {
         return tie_break{quorums::ids_in(members), breaker};
     }

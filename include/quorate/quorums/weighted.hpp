@@ -82,7 +82,7 @@ public:
                         t};
     }
     /// weighted::of(members): the rule over these members, each with the weight 1.
-    template <quorums::member_list R>
+    template <quorums::member_list R = quorums::braced_ids>
     static constexpr weighted of(R const& members) {
         auto const list = quorums::checked_members(id_list::make(quorums::ids_in(members)));
         std::array<quorums::weight_of, quorum_members_max> all;
