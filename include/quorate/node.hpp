@@ -112,6 +112,11 @@ public:
             "type; pass an io_context's get_executor(), or declare your executor's type: struct "
             "my_policies : quorate::default_policies { using executor = ...; }");
     }
+    /// Options for other policies: does not compile, and says what to do.
+    template <option_checks::other_policies_than<options> Other, class... MachineOrFactory>
+    node(executor_type const&, node_options<Other> const& o, MachineOrFactory&&...) {
+        option_checks::refuse_options<options>(o);
+    }
     node(node&& other) noexcept = default;
     /// The same node, whose calls have another default token now: what the function `as_default_on`
     /// of a token gives.

@@ -267,6 +267,27 @@ constexpr bool is_stable_name(std::string_view name) {
     return !name_head(name).empty();
 }
 
+// Each of these holds if a function exists, but cannot be called on a const value.
+template <class Q>
+concept has_mutable_members =
+    requires(Q& q) { q.members(); } && !requires(Q const& q) { q.members(); };
+template <class Q>
+concept has_mutable_rule = (
+                               requires(Q& q, slot_set s) { q.is_quorum(s); } &&
+                               !requires(Q const& q, slot_set s) { q.is_quorum(s); }) ||
+                           (
+                               requires(Q& q, slot_set s) { q.commits(s); } &&
+                               !requires(Q const& q, slot_set s) { q.commits(s); }) ||
+                           (
+                               requires(Q& q, slot_set s) { q.elects(s); } &&
+                               !requires(Q const& q, slot_set s) { q.elects(s); });
+template <class Q>
+concept has_mutable_encode = requires(Q& q, writer& out) { q.encode(out); } &&
+                             !requires(Q const& q, writer& out) { q.encode(out); };
+template <class Q>
+concept has_mutable_comparison =
+    requires(Q& q) { q.operator==(q); } && !requires(Q const& q) { q == q; };
+
 }  // namespace quorate::inline v1::quorums
 
 namespace quorate::inline v1 {
@@ -275,6 +296,17 @@ namespace quorate::inline v1 {
 /// own type.
 template <class Q>
 consteval bool check_quorum_system() {
+    // A missing const comes first, because the later messages would ask for a function that exists.
+    static_assert(!quorums::has_mutable_members<Q>,
+                  "quorum_system: members() must be const; add const after its parentheses");
+    static_assert(quorums::symmetric_quorum_rule<Q> || quorums::split_quorum_rule<Q> ||
+                      !quorums::has_mutable_rule<Q>,
+                  "quorum_system: is_quorum, commits and elects must be const; add const after "
+                  "their parameters");
+    static_assert(!quorums::has_mutable_encode<Q>,
+                  "quorum_system: encode must be const; add const after its parameters");
+    static_assert(!quorums::has_mutable_comparison<Q>,
+                  "quorum_system: operator== must be const, and take a const reference");
     static_assert(std::regular<Q>,
                   "quorum_system: must be default-constructible, copyable and comparable with ==");
     static_assert(quorums::has_members<Q>,

@@ -40,6 +40,11 @@ public:
         node<Machine, Policies> const& base = *this;
         driver::engine_access::of(base)->keep_alive(share_context());
     }
+    /// Options for other policies: does not compile, and says what to do.
+    template <option_checks::other_policies_than<typename node<Machine, Policies>::options> Other,
+              class... MachineOrFactory>
+    explicit threaded_node(node_options<Other> const& o, MachineOrFactory... machine)
+        : node<Machine, Policies>{thread_executor(), o, std::move(machine)...} {}
     threaded_node(threaded_node const&) = delete;
     threaded_node& operator=(threaded_node const&) = delete;
     ~threaded_node() {

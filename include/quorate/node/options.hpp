@@ -4,6 +4,7 @@
 #define QUORATE_NODE_OPTIONS_HPP
 
 #include <chrono>
+#include <concepts>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -167,5 +168,21 @@ failure validate(node_options<Policies> const& o) {
 }
 
 }  // namespace quorate::inline v1
+
+namespace quorate::inline v1::option_checks {
+
+/// Policies whose options are not `Needed`.
+template <class Policies, class Needed>
+concept other_policies_than = !std::same_as<node_options<Policies>, Needed>;
+
+/// Does not compile.
+template <class Needed, class Given>
+void refuse_options(Given const&) {
+    static_assert(std::same_as<Given, Needed>,
+                  "node_options: these options are for other policies than the node's; for a "
+                  "node<M, my_policies>, declare them as quorate::node_options<my_policies>");
+}
+
+}  // namespace quorate::inline v1::option_checks
 
 #endif

@@ -1,0 +1,21 @@
+// error: quorum_system: is_quorum, commits and elects must be const
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <optional>
+#include <quorate.hpp>
+#include <span>
+#include <string_view>
+
+struct lacks_const {
+    static constexpr std::string_view name = "lacks_const";
+    std::span<quorate::node_id const> members() const { return {}; }
+    bool is_quorum(quorate::slot_set) { return true; }
+    bool operator==(lacks_const const&) const { return true; }
+    void encode(quorate::writer&) const {}
+    static std::optional<lacks_const> decode(quorate::reader&) { return lacks_const{}; }
+};
+
+struct policies : quorate::default_policies {
+    using quorum = lacks_const;
+};
+quorate::node_options<policies> options;
