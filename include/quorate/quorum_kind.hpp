@@ -14,13 +14,21 @@ namespace quorate::inline v1::quorums {
 /// No name and no kind has more bytes.
 inline constexpr std::size_t quorum_name_size_max = 255;
 
+/// A type's name without its parts: what its encoding begins with.
+constexpr std::string_view name_head(std::string_view name) {
+    // `find` compares a pointer with null, which is not a constant with g++ -fsanitize=undefined.
+    std::size_t size = 0;
+    while (size < name.size() && name[size] != '(') ++size;
+    return name.substr(0, size);
+}
+
 /// The parts of "head(part,part)", one after the other. Total: a text that is no name has a head
 /// and some parts, too. Refers to the text.
 class kind_parts {
 public:
     explicit constexpr kind_parts(std::string_view kind) {
-        auto const open = kind.find('(');
-        if (open == std::string_view::npos || !kind.ends_with(')')) return;
+        auto const open = name_head(kind).size();
+        if (open == kind.size() || !kind.ends_with(')')) return;
         rest_ = kind.substr(open + 1, kind.size() - open - 2);
         more_ = true;
     }
@@ -56,7 +64,7 @@ constexpr bool is_built_in(std::string_view kind, std::size_t depth) {
     if (!parts.more())
         return kind == "majority" || kind == "flexible" || kind == "weighted" ||
                kind == "tie_break" || kind == "sets" || kind == "threshold_tree";
-    auto const head = kind.substr(0, kind.find('('));
+    auto const head = name_head(kind);
     bool fits = head == "joint" || head == "any_of" || head == "hierarchical";
     while (fits && parts.more()) fits = is_built_in(parts.next(), depth - 1);
     return fits;
@@ -67,14 +75,14 @@ constexpr bool is_built_in(std::string_view kind, std::size_t depth) {
 constexpr bool kind_fits(std::string_view type, std::string_view kind, std::size_t depth = 8) {
     if (depth == 0) return false;
     if (type == built_in_name) return is_built_in(kind, depth);
-    auto const head = type.substr(0, type.find('('));
+    auto const head = name_head(type);
     kind_parts types{type};
     if (head == "one_of") {
         while (types.more())
             if (kind_fits(types.next(), kind, depth - 1)) return true;
         return false;
     }
-    if (head != kind.substr(0, kind.find('('))) return false;
+    if (head != name_head(kind)) return false;
     kind_parts kinds{kind};
     if (!kinds.more() || !types.more()) return kinds.more() == types.more();
     auto part = types.next();

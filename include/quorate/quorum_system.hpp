@@ -221,11 +221,6 @@ constexpr bool decides(Q const& q, question which, slot_set s) {
     return which == question::commits ? commits(q, s) : elects(q, s);
 }
 
-/// A type's name without its parts: what its encoding begins with.
-constexpr std::string_view name_head(std::string_view name) {
-    return name.substr(0, name.find('('));
-}
-
 /// Writes a system so that its bytes say what it is: the head of its name, then its encoding.
 /// Systems made of parts write each part this way, so types of the same structure read each other's
 /// values. A one_of writes what it holds, so a node that knows only that kind can read it.
