@@ -27,7 +27,7 @@
 
 using namespace quorate;
 
-constexpr primary_plus_one ours{{{{1}, {2}, {3}}}};
+constexpr primary_plus_one ours = primary_of_three;
 static_assert(equivalent(ours, sets::of({{1, 2}, {1, 3}})));  // what it amounts to
 // Its product with another system is lawful too.
 static_assert(lawful(joint{ours, majority::of(1, 2, 3, 4)}));

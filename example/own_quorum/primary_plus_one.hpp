@@ -33,6 +33,7 @@ struct primary_plus_one {
 };
 // It has what a node asks of it, and may run a cluster.
 static_assert(quorate::check_quorum_system<primary_plus_one>());
-static_assert(quorate::lawful(primary_plus_one{{{{1}, {2}, {3}}}}));
+inline constexpr auto primary_of_three =
+    quorate::proven<quorate::sequential_terms>(primary_plus_one{{{{1}, {2}, {3}}}});
 
 #endif
