@@ -21,10 +21,9 @@
 #include <vector>
 #include "measure.hpp"
 
-namespace {
+namespace quorate_bench::rules {
 
 namespace fs = std::filesystem;
-using namespace quorate_bench;
 
 bool more_than_half(quorate::votes v) { return 2 * v.count() > v.total(); }
 bool majority_in_both_sites(quorate::votes v) {
@@ -102,9 +101,7 @@ void print(std::vector<double> ratios, char const* unit) {
     static_cast<void>(std::fflush(stdout));
 }
 
-}  // namespace
-
-int main(int argc, char** argv) {
+void run(int argc, char** argv) {
     bool const has_dir = argc == 3 && std::string_view{argv[1]} == "--dir";
     check(argc == 1 || has_dir, "usage: bench_rule [--dir DIRECTORY]");
     auto const home = (has_dir ? fs::path{argv[2]} : fs::temp_directory_path()) /
@@ -130,3 +127,7 @@ int main(int argc, char** argv) {
         print(by_cpu, "CPU second");
     }
 }
+
+}  // namespace quorate_bench::rules
+
+int main(int argc, char** argv) { quorate_bench::rules::run(argc, argv); }

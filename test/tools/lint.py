@@ -46,10 +46,10 @@ IN_NAMESPACE = files_matching(
 # These headers are read with the sources: their `counter` conflicts with that of the benchmarks.
 WITH_SOURCES = files_matching("test/library/node/")
 # What must not compile, what old releases wrote, and what is for another system or needs a library
-# that may be missing, is no matter of clang-tidy.
+# that may be missing, is no matter of clang-tidy. rules_src.hpp would only add a second engine.
 EXEMPT = files_matching("test/compile/must_not_compile/", "test/released/", "test/platforms/",
                         "test/bench/cowsql.cpp", "example/grpc_cluster/", "example/notes/",
-                        "**/windows_*")
+                        "**/windows_*", "include/quorate/rules_src.hpp")
 ENGINE = "include/quorate/driver/engine.hpp"
 ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
 # clang-tidy skips system headers. A header of the library is one, unless a unit has included it by
