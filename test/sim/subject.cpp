@@ -7,7 +7,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/quorums/flexible.hpp>
+#include <quorate/quorums/rule_of.hpp>
+#include <quorate/sim/campaign.hpp>
 #include <quorate/sim/simulation.hpp>
+#include <stdexcept>
 #include <string>
 #include <support/seeds.hpp>
 #include "journal.hpp"
@@ -63,6 +66,18 @@ BOOST_AUTO_TEST_CASE(a_machine_and_a_quorum_system_of_ones_own_live_in_it) {
         sum += r;
     }
     BOOST_TEST(sum.clients.acknowledged >= 20 * test::stories(20));
+}
+
+BOOST_AUTO_TEST_CASE(seeds_run_with_any_quorum_type_and_change_its_members) {
+    using subject = quorate_test::journal_subject;
+    auto const rule = rule_of({1, 2, 3}, [](votes v) { return v.has(1) && v.count() >= 2; });
+    auto const with_rule = sim::run_seeds<subject>(1, 12, rule);
+    for (auto const& c : {with_rule, sim::run_seeds<subject>(1, 12)}) {
+        if (c.failed) BOOST_ERROR(describe(*c.failed));
+        BOOST_TEST(c.sum.changes.done != 0U);
+        BOOST_TEST(c.sum.changes.skipped == 0U);
+    }
+    BOOST_CHECK_THROW(sim::run_seeds<subject>(1, 1, majority::of(1, 2, 4)), std::invalid_argument);
 }
 
 BOOST_AUTO_TEST_CASE(a_machine_that_gives_another_result_on_another_node_is_caught) {

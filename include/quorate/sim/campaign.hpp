@@ -3,17 +3,22 @@
 #ifndef QUORATE_SIM_CAMPAIGN_HPP
 #define QUORATE_SIM_CAMPAIGN_HPP
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <exception>
 #include <optional>
+#include <quorate/quorum_system.hpp>
 #include <quorate/sim/plan.hpp>
 #include <quorate/sim/replay.hpp>
 #include <quorate/sim/report.hpp>
 #include <quorate/sim/shrink.hpp>
 #include <quorate/sim/simulation.hpp>
 #include <quorate/sim/violation.hpp>
+#include <ranges>
+#include <stdexcept>
 #include <string>
+#include <type_traits>
 
 namespace quorate::inline v1::sim {
 
@@ -31,11 +36,12 @@ struct finding {
     replay least;           ///< what `to_string` of this names, replays it
     std::string violation;  ///< of `least`
     bool repeats = true;    ///< when run again, it went the same way
+    std::size_t nodes = 0;  ///< as in `campaign`
 };
 
 /// Describes a finding for people: what the oracle says, and the run in which it says so.
 inline std::string describe(finding const& f, std::size_t nodes = 0) {
-    auto const out = f.violation + "\n" + story(f.least, nodes);
+    auto const out = f.violation + "\n" + story(f.least, nodes != 0 ? nodes : f.nodes);
     if (f.repeats) return out;
     return out +
            "\nThis run behaved differently when repeated, so only running all seeds again "
@@ -52,6 +58,7 @@ struct campaign {
     std::optional<finding> failed{};
     planner draws = plan::draw;
     bool with_witnesses = false;  ///< `go` runs each seed's plan with witnesses
+    std::size_t nodes = 0;        ///< the number of members, if each run is given its quorum system
 
     /// Whether no oracle objected, and at least half of the runs did enough to prove something.
     bool passed() const { return !failed && sum.runs != 0 && sum.runs <= 2 * sum.counted; }
@@ -87,7 +94,7 @@ private:
     template <class Run>
     finding least_of(replay const& r, report const& seen, Run&& run) const {
         auto const oracle = oracle_of(seen.violation);
-        finding f{r, r, seen.violation};
+        finding f{r, r, seen.violation, true, nodes};
         if (shrink_runs == 0) return f;
         auto const second = caught(run, r);
         f.repeats = second.violation == seen.violation && second.trace == seen.trace;
@@ -98,14 +105,15 @@ private:
             if (same) f.violation = again.violation;
             return same;
         };
-        f.least = shrink(r, fails, shrink_runs);
+        f.least = shrink(r, fails, shrink_runs, nodes);
         return f;
     }
 };
 
-/// Runs the seeds `first`, `first + 1`, ... of a subject that decides by majorities; `progress` as
-/// in campaign::go.
+/// Runs the seeds `first`, `first + 1`, ... of a subject; `progress` as in campaign::go. Each
+/// run begins with a majority, or with the quorum type's `of`, for a drawn number of voters.
 template <class Subject, class Progress>
+    requires(!quorums::has_members<std::remove_cvref_t<Progress>>)
 campaign run_seeds(std::uint64_t first, std::uint64_t seeds, Progress&& progress) {
     campaign c;
     c.go(
@@ -115,6 +123,33 @@ campaign run_seeds(std::uint64_t first, std::uint64_t seeds, Progress&& progress
 template <class Subject>
 campaign run_seeds(std::uint64_t first, std::uint64_t seeds) {
     return run_seeds<Subject>(first, seeds, [](campaign const&) {});
+}
+
+/// Runs the seeds `first`, `first + 1`, ... of a subject, each beginning with `system`. To replay a
+/// run, use `basic_simulation<Subject>{replay, system}`. Throws `std::invalid_argument` unless the
+/// members of the system are the nodes 1, 2, 3, ...
+template <class Subject, class Progress>
+campaign run_seeds(std::uint64_t first, std::uint64_t seeds,
+                   typename basic_simulation<Subject>::quorum_type const& system,
+                   Progress&& progress) {
+    auto const& members = system.members();
+    auto const nodes = std::ranges::size(members);
+    if (nodes == 0 || !std::ranges::is_permutation(members, first_ids(nodes)))
+        throw std::invalid_argument{
+            "quorate: run_seeds needs a quorum system whose members are the nodes 1, 2, 3, ..."};
+    campaign c{.nodes = nodes};
+    c.go(
+        first, seeds,
+        [&](replay const& r) {
+            return basic_simulation<Subject>{r, system}.run();
+        },
+        progress);
+    return c;
+}
+template <class Subject>
+campaign run_seeds(std::uint64_t first, std::uint64_t seeds,
+                   typename basic_simulation<Subject>::quorum_type const& system) {
+    return run_seeds<Subject>(first, seeds, system, [](campaign const&) {});
 }
 
 }  // namespace quorate::inline v1::sim

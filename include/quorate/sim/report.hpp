@@ -27,6 +27,7 @@ struct change_counts {
     std::uint64_t refused = 0;
     std::uint64_t given_up = 0;  ///< a new voter did not catch up
     std::uint64_t unknown = 0;   ///< the leader was lost
+    std::uint64_t skipped = 0;   ///< the simulator could not make a system for other voters
 };
 
 /// What runs of fleets have reached.
@@ -125,6 +126,7 @@ struct report {
         changes.refused += r.changes.refused;
         changes.given_up += r.changes.given_up;
         changes.unknown += r.changes.unknown;
+        changes.skipped += r.changes.skipped;
         snapshots.made += r.snapshots.made;
         snapshots.installed += r.snapshots.installed;
         repairs.begun += r.repairs.begun;
@@ -177,6 +179,10 @@ inline std::string describe(report const& r) {
         "\n  asynchronous (O_DIRECT) disk writes exercised, with faults injected on purpose:";
     for (auto const& [name, count] : direct_writes::counters())
         out += "\n    " + std::string{name} + " " + n(r.direct.*count);
+    if (r.changes.skipped != 0)
+        out += "\n  membership changes skipped " + n(r.changes.skipped) +
+               ": the simulator cannot make this quorum type for other voters; give the subject a "
+               "draw_system, or the type a renamed or from_tree";
     if (r.fleet.created != 0) {
         out += "\n  exercised on hosts with many Raft groups (not errors):";
         for (auto const& [name, count] : fleet_counts::counters())

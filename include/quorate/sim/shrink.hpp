@@ -18,9 +18,9 @@ namespace quorate::inline v1::sim {
 /// The smallest run that it can find and that still fails. First settings become calm; then strikes
 /// are left out, halves first and single ones last (ddmin of Zeller and Hildebrandt).
 /// `fails(replay)` runs one and says whether it fails in the same way. It is called at most `runs`
-/// times. Precondition: `found` fails.
+/// times. `nodes` is what the runs pass to `replay::draw`. Precondition: `found` fails.
 template <class Fails>
-replay shrink(replay found, Fails&& fails, std::size_t runs = 400) {
+replay shrink(replay found, Fails&& fails, std::size_t runs = 400, std::size_t nodes = 0) {
     auto const still = [&](replay const& r) { return runs != 0 && (--runs, fails(r)); };
     for (std::size_t c = 0; c < comforts; ++c) {
         if (std::ranges::count(found.calm, static_cast<comfort>(c)) != 0) continue;
@@ -30,7 +30,7 @@ replay shrink(replay found, Fails&& fails, std::size_t runs = 400) {
     }
     if (found.all_strikes) {
         found.all_strikes = false;
-        found.strikes.resize(found.draw_whole().strikes.size());
+        found.strikes.resize(found.draw_whole(nodes).strikes.size());
         std::iota(found.strikes.begin(), found.strikes.end(), std::size_t{0});
     }
     for (auto piece = std::max<std::size_t>(found.strikes.size(), 1); piece != 0; piece /= 2) {

@@ -12,6 +12,7 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/sim/cluster.hpp>
 #include <quorate/sim/liveness.hpp>
+#include <quorate/sim/next_system.hpp>
 #include <quorate/sim/plan.hpp>
 #include <quorate/sim/random.hpp>
 #include <quorate/sim/replay.hpp>
@@ -39,20 +40,18 @@ public:
     using cluster_type = basic_cluster<Subject>;
     using quorum_type = typename cluster_type::quorum_type;
 
-    /// Decides by a majority of as many nodes as the seed draws.
+    /// Decides by a majority of as many nodes as the seed draws, or by the quorum type's `of` for
+    /// them. A type that has neither needs the next constructor.
     explicit basic_simulation(replay const& r)
-        requires std::same_as<quorum_type, majority>
-        : plan_{with_majority(r.draw())},
-          cluster_{r.seed, plan_.cluster},
+        : plan_{with_first_system(r.draw())},
+          cluster_{r.seed, plan_.cluster, first_system_of(plan_)},
           dice_{cluster_.world().dice().split()} {}
     /// Decides by `quorum`, over the nodes 1, 2, 3, ...
     basic_simulation(replay const& r, quorum_type const& quorum)
         : plan_{strained(fitted(r.draw(quorum.members().size()), quorum))},
           cluster_{r.seed, plan_.cluster, quorum},
           dice_{cluster_.world().dice().split()} {}
-    explicit basic_simulation(std::uint64_t seed)
-        requires std::same_as<quorum_type, majority>
-        : basic_simulation{replay{seed}} {}
+    explicit basic_simulation(std::uint64_t seed) : basic_simulation{replay{seed}} {}
     basic_simulation(std::uint64_t seed, quorum_type const& quorum)
         : basic_simulation{replay{seed}, quorum} {}
 
@@ -95,11 +94,12 @@ private:
         }
         return p;
     }
-    static sim::plan with_majority(sim::plan const& p)
-        requires std::same_as<quorum_type, majority>
-    {
+    static quorum_type first_system_of(sim::plan const& p) {
         auto const members = p.cluster.members == 0 ? p.cluster.nodes : p.cluster.members;
-        return fitted(p, majority{first_ids(members)});
+        return first_system<quorum_type>(first_ids(members));
+    }
+    static sim::plan with_first_system(sim::plan const& p) {
+        return strained(fitted(p, first_system_of(p)));
     }
     static constexpr duration ms(std::uint64_t n) { return std::chrono::milliseconds{n}; }
     /// The time, in election timeouts, after which all must be well.
@@ -184,6 +184,7 @@ private:
     session_clients<cluster_type, typename Subject::workload> session_clients_{
         cluster_, random{dice_}.split()};
     std::array<std::uint64_t, fault_kinds> struck_{};
+    std::uint64_t skipped_changes_ = 0;
     bool over_ = false;
 };
 
@@ -242,25 +243,32 @@ void basic_simulation<Subject>::arm_direct_write(strike const& s) {
 /// Some of the drawn systems need a witness to decide, and must be refused.
 template <class Subject>
 bool basic_simulation<Subject>::change(strike const& s) {
-    if constexpr (changing_subject<Subject>) {
-        random dice{s.amount};
-        std::vector<node_id> voters;
-        slot_set learners;
-        auto const many = dice.chance(1, 2) || cluster_.has_witnesses();
-        for (std::size_t n = 1; n <= cluster_.size(); ++n) {
-            bool const votes = dice.chance(many ? 3 : 1, 4);
-            bool const learns = dice.chance(1, 4);
-            if (cluster_.rotten(n)) continue;
-            if (votes) voters.push_back({n});
-            if (learns) learners.insert(n - 1);
-        }
-        if (voters.empty()) return false;
-        auto const q = Subject::draw_system(dice, voters);
+    random dice{s.amount};
+    std::vector<node_id> usable;
+    std::vector<node_id> voters;
+    slot_set learners;
+    auto const many = dice.chance(1, 2) || cluster_.has_witnesses();
+    for (std::size_t n = 1; n <= cluster_.size(); ++n) {
+        bool const votes = dice.chance(many ? 3 : 1, 4);
+        bool const learns = dice.chance(1, 4);
+        if (cluster_.rotten(n)) continue;
+        usable.push_back({n});
+        if (votes) voters.push_back({n});
+        if (learns) learners.insert(n - 1);
+    }
+    if (voters.empty()) return false;
+    auto const change_to = [&](auto const& q) {
         auto const leader = cluster_.leader();
         return q && cluster_.membership().change(leader != 0 ? leader : s.a, quorum_type{*q},
                                                  learners, &dice);
+    };
+    if constexpr (draws_own_systems<Subject, quorum_type>) {
+        return change_to(Subject::draw_system(dice, voters));
+    } else {
+        auto const q = draw_next_system(dice, cluster_.quorum(), usable, voters);
+        if (!q) ++skipped_changes_;
+        return change_to(q);
     }
-    return false;
 }
 
 /// A dozen messages, as they were sent to that node just before.
@@ -358,6 +366,7 @@ report basic_simulation<Subject>::summary() {
     r.clients = cluster_.clients().counts();
     r.sessions = session_clients_.counts();
     r.changes = cluster_.membership().counts();
+    r.changes.skipped = skipped_changes_;
     r.snapshots = cluster_.oracle().snapshots;
     r.repairs = cluster_.oracle().repairs;
     r.witnesses = cluster_.oracle().witness_members;

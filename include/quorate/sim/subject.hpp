@@ -33,6 +33,8 @@ struct default_subject {
     /// Over the simulated disk: Files is sim::files.
     using log_store = log_stores::wal<Files>;
 
+    /// The system to which a membership change leads, or nothing to skip that change. If a subject
+    /// has another `quorum` and keeps this function, `draw_next_system` decides instead.
     static std::optional<majority> draw_system(random&, std::vector<node_id> const& ids) {
         return majority::make(ids);
     }
@@ -42,6 +44,14 @@ struct default_subject {
 template <class S>
 concept changing_subject = requires(random& dice, std::vector<node_id> const& ids) {
     { S::draw_system(dice, ids) } -> std::same_as<std::optional<typename S::quorum>>;
+};
+
+/// Whether a subject has a `draw_system` of its own, whose result converts to its quorum type.
+template <class S, class Quorum>
+concept draws_own_systems = requires(random& dice, std::vector<node_id> const& ids) {
+    Quorum{*S::draw_system(dice, ids)};
+    requires changing_subject<S> ||
+                 !requires { requires& S::draw_system == &default_subject::draw_system; };
 };
 
 /// Says in plain words what a subject lacks.
