@@ -2,7 +2,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// The README shows this file and the message. Only the last line is wrong.
+// doc/quorums.md shows a part of this file. Only the last line is wrong.
 #include <quorate/node/policies.hpp>
 #include <quorate/quorums/flexible.hpp>
 
