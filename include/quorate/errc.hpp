@@ -101,7 +101,8 @@ enum class errc : std::uint8_t {
     /// The nodes share no protocol version, or one is too old for witnesses. Upgrade the older
     /// node.
     wrong_version,
-    /// The peer cannot decode this quorum system. Upgrade the peer first.
+    /// The peer cannot decode this quorum system, or a program's own rule has been edited or is
+    /// unsafe. Upgrade the peer first, or run the unedited program.
     wrong_quorum,
     /// Another group answers at that address, or a host lacks or declines the group.
     wrong_group,

@@ -75,7 +75,8 @@ inline char const* to_string(errc e) {
         case errc::wrong_version:
             return "the peer shares no protocol version with this node; upgrade the older one";
         case errc::wrong_quorum:
-            return "the peer cannot decode this cluster's quorum system; upgrade the peer";
+            return "the peer cannot decode this cluster's quorum system, or its rule has been "
+                   "edited; upgrade the peer, or run the unedited program";
         case errc::wrong_group: return "the group has no replica at this host; check its ID";
         case errc::option_invalid: return "an option has an invalid value";
         case errc::configuration_invalid: return "the members or the quorum system are invalid";

@@ -31,8 +31,13 @@ inline constexpr std::uint32_t with_state_types = 1U << 23U;
 /// No cluster has this bit. An empty replica announces it in place of `with_state_types`, if its
 /// group should begin without that.
 inline constexpr std::uint32_t with_state_types_later = 1U << 31U;
+/// Configurations record what their quorum rule answers. Every program since quorate 0.4 supports
+/// this, but a cluster gets it only from a program with a quorum type of its own.
+inline constexpr std::uint32_t with_rule_digests = 1U << 30U;
+/// Like `with_state_types_later`, in place of `with_rule_digests`.
+inline constexpr std::uint32_t with_rule_digests_later = 1U << 29U;
 /// The bits that belong to no state machine. A cluster keeps them when its level is set.
-inline constexpr std::uint32_t of_library = with_zones | with_state_types;
+inline constexpr std::uint32_t of_library = with_zones | with_state_types | with_rule_digests;
 
 /// Does who knows `level` know all of `other`?
 constexpr bool covers(std::uint32_t level, std::uint32_t other) {
@@ -46,6 +51,21 @@ constexpr std::uint32_t common(std::uint32_t a, std::uint32_t b) {
 /// Whether a program whose machine has `machine_level` can run in a cluster of this level.
 constexpr bool supports(std::uint32_t machine_level, std::uint32_t level) {
     return covers(machine_level | of_library, level);
+}
+/// What an empty replica announces that knows `known`, if its group should begin with `first`.
+constexpr std::uint32_t postponed(std::uint32_t known, std::uint32_t first) {
+    auto const left_out = known & ~first;
+    return first | ((left_out & with_state_types) != 0 ? with_state_types_later : 0U) |
+           ((left_out & with_rule_digests) != 0 ? with_rule_digests_later : 0U);
+}
+/// The inverse of `postponed`, for a peer of a machine that has `machine_level`.
+constexpr std::uint32_t supported_by(std::uint32_t announced, std::uint32_t machine_level) {
+    auto const later = announced & ~machine_level;
+    if ((later & with_state_types_later) != 0)
+        announced = (announced ^ with_state_types_later) | with_state_types;
+    if ((later & with_rule_digests_later) != 0)
+        announced = (announced ^ with_rule_digests_later) | with_rule_digests;
+    return announced;
 }
 /// What a state machine is told of the cluster's level. Machines compare it with a number of
 /// commands, so it lacks the bits `of_library`, unless one of the machine's `wrappers` uses them.
@@ -66,6 +86,7 @@ constexpr char const* missing_text(std::uint32_t known, std::uint32_t level) {
     if ((known & alternatives) < (level & alternatives)) return "the new commands or fields";
     if ((bits & (with_sessions | with_session_window)) != 0) return "the client sessions";
     if ((bits & ~of_library) != 0) return "a state machine wrapper";
+    if (bits == with_rule_digests) return "the record of the quorum rule";
     return (bits & with_zones) != 0 ? "the zones and spares" : "the snapshot format";
 }
 /// Why `program`, which knows `known`, cannot run in a cluster of this level.

@@ -85,6 +85,10 @@ struct local_identity {
     std::string cluster_name{};
     /// At most 512 arbitrary bytes, by which servers with an autopilot recognize their cluster.
     std::string affiliation{};
+    /// `membership::announce_rule` of its newest configuration; empty for a built-in quorum type.
+    std::string rule{};
+    /// Set only in the node's own identity: `membership::check_announced_rule`, or null.
+    failure (*check_rule)(std::string_view rule) = nullptr;
     friend bool operator==(local_identity const&, local_identity const&) = default;
 };
 

@@ -19,7 +19,8 @@ from repository import blocks, code_of, find, header_texts, headers_matching, pa
 from structure import PARTS, TABLE, former_headers, header_namespaces, select
 from supported import LIST
 
-[FORWARD_DECLARATIONS] = headers_matching("fwd.hpp")  # its names are listed where they are defined
+# Their names are listed where they are defined.
+FORWARD_DECLARATIONS = [*headers_matching("fwd.hpp"), *headers_matching("quorums/is_shipped.hpp")]
 [DECLARES_HOSTS] = headers_matching("service/admin/make_host_handle.hpp")
 # A header as a program includes it, also in prose. A path from the root of the repository, such as
 # a link to the source, tells nobody to include the file.
@@ -94,7 +95,7 @@ def check_public_are_listed(listed: dict[str, supported.Header]) -> Iterator[str
     anywhere = {name for header in listed.values() for name in header.names}
     for path, names in public_names().items():
         here = listed[path].names if path in listed else {}
-        for name in sorted(names.difference(anywhere if path == FORWARD_DECLARATIONS else here)):
+        for name in sorted(names.difference(anywhere if path in FORWARD_DECLARATIONS else here)):
             yield (f"{path}: quorate::{name} is not in {LIST.name}: list it if users need it, "
                    "or else move it to the namespace of its folder")
 

@@ -123,7 +123,8 @@ PARTS = {
                              "protocol"),
          "wire": Layer("transports/wire.hpp transports/frame_size.hpp", "values codecs",
                        "protocol"),
-         "driver_steps": Layer("driver/contradiction_text.hpp driver/entry_batch.hpp",
+         "driver_steps": Layer("driver/contradiction_text.hpp driver/entry_batch.hpp "
+                               "driver/rule_guard.hpp",
                                f"{MEMBERSHIP} core", "protocol"),
          "status": Layer("node/status.hpp node/autopilot_status.hpp node/program_version.hpp",
                          "values codecs membership")},

@@ -103,11 +103,9 @@ std::pair<restored_node, failure> plan(snapshot_head const& from, member_id self
         return refuse(
             "the backup's membership is unreadable, or has used all member numbers; use another "
             "backup");
-    membership::configuration<Quorum> const first{{alone, {{self, address, number, {}}}},
-                                                  std::nullopt,
-                                                  {number.value + 1},
-                                                  false,
-                                                  {fresh, membership::era_of(before).level}};
+    auto const first = driver::lone_configuration<Terms>({self, address, number, {}}, alone, before,
+                                                         {number.value + 1},
+                                                         {fresh, membership::era_of(before).level});
     writer payload;
     membership::encode(payload, first, Terms::name);
     auto const skipped = skipped_to<Terms>(from, number, skip_ahead);
@@ -357,7 +355,8 @@ inline std::filesystem::path target_of(std::string const& given) {
 inline failure check_has_state(snapshot_id const& id, snapshot_head const& head,
                                std::string const& name) {
     reader format{head.base.configurations.back().payload.view()};
-    if (id.digest.bytes != 0 || head.taken_at != 0 || format.u8() != membership::witness_format)
+    if (id.digest.bytes != 0 || head.taken_at != 0 ||
+        membership::read_format(format) != membership::witness_format)
         return {};
     return {errc::store_foreign,
             codecs::concat({"restore: ", name,
@@ -459,6 +458,9 @@ std::pair<restored, failure> restore(state_versions versions, stream& from,
 /// others join, and a change of the membership admits them and chooses the quorum system. With
 /// `autopilot::async_start`, any of the listed nodes may restore the same backup, and the voters
 /// return by themselves (doc/backup_howto.md).
+///
+/// If the quorum type has no value with one member, pass a default one as `alone`. The node then
+/// votes alone, until a change has added all voters of the backup's system, or names another one.
 ///
 /// Either the whole node is there afterwards, or none: its log gets its name last. What a crash
 /// leaves has the name of the directory and `.restoring`, or is `restoring` in a directory that

@@ -13,6 +13,7 @@
 #include <quorate/membership/laws.hpp>
 #include <quorate/membership/plan.hpp>
 #include <quorate/membership/report.hpp>
+#include <quorate/membership/rule_check.hpp>
 #include <quorate/quorums/from_tree.hpp>
 #include <quorate/quorums/renaming.hpp>
 #include <utility>
@@ -110,6 +111,7 @@ private:
         if (auto bad = membership::check_members<Terms>("create", listed, *q)) return bad;
         configuration c{{std::move(*q), std::move(members)}, std::nullopt};
         if (era.level != 0) c.era = era;
+        membership::record_rule<Terms>(c);
         membership::number_members(c);
         writer payload;
         membership::encode(payload, c, Terms::name);

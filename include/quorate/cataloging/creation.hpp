@@ -133,6 +133,8 @@ inline failure make_first_entry(situation const& all, cluster_id uuid,
         if (!s.witness) level = levels::common(level.value_or(host.level), host.level);
         members.push_back({s.who, host.address, {}, s.priority});
     }
+    for (auto const& s : seats)  // a witness reads configurations too
+        if (level) *level &= all.host(s.who.id).record.level | ~levels::with_rule_digests;
     return all.quorums.encode_first(std::move(members), quorum, {uuid, level.value_or(0)},
                                     out.payload);
 }

@@ -114,7 +114,7 @@ public:
             auto const held = [&](std::size_t slot) -> std::uint64_t {
                 return h.positions[slot] == vacant ? 0 : value_of(h.positions[slot]);
             };
-            least = std::min(least, quorums::commit_index(h.quorum, held));
+            least = std::min(least, h.is_sole ? held(0) : quorums::commit_index(h.quorum, held));
         }
         return least;
     }
@@ -135,7 +135,8 @@ public:
         gate.is_open = true;
         for (std::size_t i = 0; i < halves_.size(); ++i) {
             gate.above[i] = gate.above[i] | halves_[i].slots[position];
-            gate.is_open = gate.is_open && quorate::commits(halves_[i].quorum, gate.above[i]);
+            gate.is_open = gate.is_open && (halves_[i].is_sole ||
+                                            quorate::commits(halves_[i].quorum, gate.above[i]));
         }
     }
 
@@ -157,6 +158,7 @@ private:
         Quorum quorum;
         std::vector<std::size_t> positions;  // of the quorum's slots
         std::vector<slot_set> slots;         // of each position; empty if it has no vote here
+        bool is_sole = false;                // one member decides, and `quorum` is only pending
         friend bool operator==(half const&, half const&) = default;
 
         template <class Pred>
@@ -174,8 +176,8 @@ private:
     }
 
     void add(membership::electorate<Quorum> const& e) {
-        half h{e.quorum, {}, std::vector<slot_set>(members_.size())};
-        for (node_id voter : e.quorum.members()) {
+        half h{e.quorum, {}, std::vector<slot_set>(members_.size()), bool{*e.sole_voter}};
+        for (node_id voter : e.voters()) {
             auto const* m = e.find(voter);
             auto const at = m ? *position(m->who) : vacant;
             if (m) h.slots[at].insert(h.positions.size());
@@ -188,7 +190,8 @@ private:
     template <class Pred, class Rule>
     bool decides(Pred pred, Rule rule) const {
         return !halves_.empty() && std::ranges::all_of(halves_, [&](half const& h) {
-            return rule(h.quorum, h.where(pred));
+            auto const set = h.where(pred);
+            return h.is_sole ? !set.empty() : rule(h.quorum, set);
         });
     }
 

@@ -60,7 +60,7 @@ bool can_elect(state<Rules> const& s, leader const& l,
         auto const& p = l.peers[*at];
         return !p.repairs && p.reachable() != reachability::unknown;
     };
-    return elects(voters.quorum, slots_where(voters.quorum, has_vote));
+    return voters.is_quorum(question::elects, has_vote);
 }
 
 }  // namespace quorate::inline v1::core

@@ -21,6 +21,7 @@
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/laws.hpp>
+#include <quorate/membership/rule_check.hpp>
 #include <quorate/node/start.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/term_policy.hpp>
@@ -360,6 +361,7 @@ public:
             auto const& zone = !m.zone.empty() ? m.zone : own ? announced.zone : met->second.zone;
             if (m.spare || !zone.empty()) e.placements.push_back({m.id, zone, m.spare});
             if (!own && !m.witness) level = levels::common(level, met->second.level_most);
+            else if (!own) level &= met->second.level_most | ~membership::rule_level<Quorum>;
             e.members.push_back({{m.id, own ? self.store : met->second.store},
                                  own ? own_address : m.address,
                                  {},
@@ -419,7 +421,8 @@ private:
         for (auto const& [id, peer] : met_) {
             if (is_witness(peer.store)) continue;
             is_old = is_old || peer.level_most == 0;
-            constexpr auto optional = levels::with_state_types | levels::with_state_types_later;
+            constexpr auto optional = levels::with_state_types | levels::with_state_types_later |
+                                      levels::with_rule_digests | levels::with_rule_digests_later;
             differs = differs ||
                       (peer.level_most != 0 && ((peer.level_most ^ level_most_) & ~optional) != 0);
         }

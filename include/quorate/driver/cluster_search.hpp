@@ -73,7 +73,8 @@ public:
     [[gnu::cold]] void follow(membership::configuration<Quorum> const& c,
                               membership::configuration<Quorum> const* before, member_id self) {
         if (record_.former.empty()) return;
-        bool const is_alone = c.current.held().size() == 1 && c.current.is_voter(self);
+        bool const is_alone =
+            (*c.current.sole_voter || c.current.held().size() == 1) && c.current.is_voter(self);
         if (is_alone && (!before || before->current.quorum == c.current.quorum)) return;
         record_.former.clear();
         is_unsaved_ = true;

@@ -28,12 +28,14 @@
 #include <quorate/driver/snapshots/first_snapshot.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
 #include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/stored_rules.hpp>
 #include <quorate/driver/type_record.hpp>
 #include <quorate/driver/waiters/admin_calls.hpp>
 #include <quorate/driver/waiters/call_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
 #include <quorate/driver/waiters/waiters.hpp>
 #include <quorate/driver/waiting_news.hpp>
+#include <quorate/membership/rule_check.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/program_version.hpp>
 #include <quorate/node/status.hpp>
@@ -151,7 +153,8 @@ public:
             pilot_->take_list(*pilot_, plan);
             has_list_ = true;
         }
-        identity_.begin(r.call, std::move(plan), first_level(options_, machine_.traits()));
+        identity_.begin(r.call, std::move(plan),
+                        first_level(options_, machine_.traits(), membership::rule_level<quorum>));
         show_program();
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
@@ -270,9 +273,13 @@ public:
         bool const runs = may_load && !a.unusable && !scan_failure_;
         history->end_start(a.log, runs, initial_ && initial_->is_empty);
     }
-    /// True if `check_store` has yet to load the machine (rule: listening-precedes-loading).
-    [[gnu::cold]] bool listen_before_load(disk_answer& a) {
+    /// Follows `check_store` on the strand, where the quorum type may be called. True if
+    /// `check_store` has yet to load the machine (rule: listening-precedes-loading).
+    [[gnu::cold]] bool listen_before_load(disk_answer& a, type_record_of<Policies>& types) {
+        if (!a.bad && !a.unusable)
+            a.unusable = check_stored_rules<rules_of<Policies>>(a.log, types);
         if (is_hosted || !awaits_port_) return false;
+        if (a.unusable) return true;
         a.unusable = is_open() ? identity_.check_configurations(a.log)
                                : failure{errc::cancelled, "the node was stopped"};
         if (a.unusable) return true;
@@ -408,8 +415,9 @@ private:
     }
     void show_program() {
         auto const zones = identity_.wants_zones() ? levels::with_zones : 0U;
-        says_.board().show_program(identity_.program_version(),
-                                   machine_.traits().level_known() | zones);
+        says_.board().show_program(identity_.program_version(), machine_.traits().level_known() |
+                                                                    zones |
+                                                                    membership::rule_level<quorum>);
     }
     void publish_announcement() {
         show_program();
@@ -460,7 +468,10 @@ private:
         a.unusable = identity_.check_role(a.log.identity, options_.witness);
         if (a.unusable) return false;
         if (has_list() && !pilot_->read_origin(*pilot_, a, types, given_up)) return false;
-        a.unusable = guarded("the file policy", [&] { return types.open(a.log.identity.store); });
+        a.unusable = guarded("the file policy", [&] {
+            auto bad = types.open(a.log.identity.store);
+            return bad ? bad : read_rules<rules_of<Policies>>(types, a.log.identity.store);
+        });
         return !a.unusable;
     }
     [[gnu::cold]] void load_state(disk_answer& a, type_record_of<Policies>& types,

@@ -16,11 +16,14 @@
 #include <quorate/driver/lone_survivor.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/driver/network.hpp>
+#include <quorate/driver/rule_guard.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/places.hpp>
+#include <quorate/membership/rule_check.hpp>
 #include <quorate/message.hpp>
+#include <quorate/quorums/is_shipped.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
@@ -167,31 +170,35 @@ public:
     local_identity introduce(Raft const* raft, machine_traits const& machine) const {
         auto const* c = raft ? raft->configuration() : nullptr;
         auto commands = machine.commands;
-        commands.level = machine.level_known();
+        commands.level = machine.level_known() | membership::rule_level<quorum>;
         // Another node may write the first configuration, with what all first members announce.
-        if (!c && level_most_ != 0 && level_most_ != commands.level)
-            commands.level = level_most_ | levels::with_state_types_later;
+        if (!c && level_most_ != 0) commands.level = levels::postponed(commands.level, level_most_);
+        // A witness reads configurations, but its own quorum type may be any.
+        if (is_witness(self_.store)) commands.level |= levels::with_rule_digests;
         // Such a cluster may have members of 0.3, but no older ones
         // (rule: library-fields-have-no-release).
         if (c && (c->era.level & levels::with_state_types) != 0 && !commands.upto_of_0_3.empty())
             commands.fingerprint = commands.upto_of_0_3.back();
         auto const* const names = machine.outlines ? &codecs::names_of(*machine.outlines) : nullptr;
-        return {.self = self_,
-                .start = start_,
-                .cluster = cluster_,
-                .fingerprint = machine.fingerprint,
-                .terms = std::string{Rules::terms::name},
-                .quorum = std::string{quorum::name},
-                .quorum_kinds = c ? quorum_kinds(*c) : std::vector<std::string>{},
-                .configuration = raft ? raft->configuration_id() : log_id{},
-                .address = address_,
-                .first_members = bootstrapping_ ? bootstrapping_->text() : first_members_,
-                .level = c ? c->era.level : 0,
-                .commands = commands,
-                .results = machine.results,
-                .announced = announced_ ? *announced_ : announced_addresses{},
-                .names = names ? names->encoded() : std::string{},
-                .own_names = names ? &names->all() : nullptr};
+        local_identity self{
+            .self = self_,
+            .start = start_,
+            .cluster = cluster_,
+            .fingerprint = machine.fingerprint,
+            .terms = std::string{Rules::terms::name},
+            .quorum = std::string{quorum::name},
+            .quorum_kinds = c ? quorum_kinds(*c) : std::vector<std::string>{},
+            .configuration = raft ? raft->configuration_id() : log_id{},
+            .address = address_,
+            .first_members = bootstrapping_ ? bootstrapping_->text() : first_members_,
+            .level = c ? c->era.level : 0,
+            .commands = commands,
+            .results = machine.results,
+            .announced = announced_ ? *announced_ : announced_addresses{},
+            .names = names ? names->encoded() : std::string{},
+            .own_names = names ? &names->all() : nullptr};
+        if constexpr (!quorums::is_shipped<quorum>) add_rule(self, c);
+        return self;
     }
     /// It listens here, as others see it. That is its address, unless the list of first members has
     /// another one. A port that differs from that list is an error: nobody would reach this node,
@@ -226,8 +233,10 @@ public:
     }
     /// Nothing as long as this node must not write it.
     std::optional<membership::configuration<quorum>> first_configuration(instant now) const {
-        return bootstrapping_->first_configuration(
+        auto c = bootstrapping_->first_configuration(
             self_, address_, now, announced_ ? *announced_ : announced_addresses{});
+        if (c) membership::record_rule<typename Rules::terms>(*c);
+        return c;
     }
     /// Says that the others look for this node elsewhere, or that they do not any more. Empty if
     /// neither is new.
@@ -260,6 +269,14 @@ public:
     }
 
 private:
+    static void add_rule(local_identity& own, membership::configuration<quorum> const* c) {
+        using terms = typename Rules::terms;
+        if (!is_witness(own.self.store))
+            own.check_rule = &membership::check_announced_rule<terms, quorum>;
+        if (!c || !may_decide_by(*c, own.self)) return;
+        if (auto const& e = c->target ? *c->target : c->current; !*e.sole_voter)
+            own.rule = membership::announce_rule<terms>(e.quorum);
+    }
     failure check_level(auto const& configurations) const {
         auto const level = configurations.empty() ? 0 : configurations.back().value.era.level;
         if (!levels::supports(level_most_, level))

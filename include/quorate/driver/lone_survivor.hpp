@@ -3,6 +3,8 @@
 #ifndef QUORATE_DRIVER_LONE_SURVIVOR_HPP
 #define QUORATE_DRIVER_LONE_SURVIVOR_HPP
 
+#include <cassert>
+#include <concepts>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/log_view.hpp>
@@ -13,14 +15,21 @@
 #include <quorate/log_store.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/rule_check.hpp>
 #include <quorate/node/lost_quorum_report.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
+#include <ranges>
 #include <string>
 #include <utility>
 #include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::driver {
 
@@ -35,8 +44,7 @@ struct lone_survivor {
 template <class Quorum>
 bool decides_alone(membership::configuration<Quorum> const& c, member_id who) {
     auto const in = [&](membership::electorate<Quorum> const& e) {
-        auto const own = slots_where(e.quorum, [&](node_id id) { return id == who.id; });
-        return e.is_voter(who) && commits(e.quorum, own) && elects(e.quorum, own);
+        return e.is_voter(who) && e.decides_with([&](node_id id) { return id == who.id; });
     };
     return in(c.current) && (!c.joint || in(*c.target));
 }
@@ -66,13 +74,47 @@ failure refuse_lone_repair(std::vector<stored_configuration> const& left,
             "were added later"};
 }
 
-/// Says why a node must not be the only voter by this quorum system; empty if it may.
+/// Why no node may decide by this system; empty if one may.
+template <class Terms, class Quorum>
+std::string problem_of(Quorum const& q) {
+    if (!id_list::make(q.members())) return "this quorum system has no valid list of members";
+    auto const laws = broken_laws<Terms>(q);
+    if (!laws.empty()) return "this quorum system is unsafe: " + to_text(laws);
+    return membership::check_round_trip<Terms>(q);
+}
+
+/// Says why a node must not start a cluster with this quorum system; empty if it may. Unless the
+/// type can hold a majority, a system with no member or several means that it has no value with
+/// one.
 template <class Terms, class Quorum>
 std::string refuse_alone(Quorum const& alone, node_id id) {
-    if (alone.members().size() != 1 || *alone.members().begin() != id)
+    auto const count = std::ranges::size(alone.members());
+    if (count != 1 && !std::constructible_from<Quorum, majority>) return "";
+    if (count != 1 || *alone.members().begin() != id)
         return codecs::concat({"give a quorum system whose only member is node ", id.value});
-    auto const laws = broken_laws<Terms>(alone);
-    return laws.empty() ? "" : "this quorum system is unsafe: " + to_text(laws);
+    return problem_of<Terms>(alone);
+}
+
+/// The first configuration of a restored or recovered cluster, whose only member is `self`. If
+/// `alone` has not just that member, `self` votes alone. The pending system is then that of the
+/// configuration entry `former`, or else `alone`, if a node may decide by either
+/// (rule: any-type-can-start-again). Precondition: `refuse_alone` has no objection.
+template <class Terms, class Quorum>
+[[gnu::cold]] membership::configuration<Quorum> lone_configuration(membership::member const& self,
+                                                                   Quorum const& alone,
+                                                                   bytes_view former,
+                                                                   member_number next_number,
+                                                                   membership::era era) {
+    assert(refuse_alone<Terms>(alone, self.who.id).empty());
+    membership::configuration<Quorum> c{{alone, {self}}, std::nullopt, next_number, false, era};
+    if (std::ranges::size(alone.members()) != 1) {
+        c.current.sole_voter = self.who.id;
+        auto old = membership::quorum_system_in<Quorum>(former);
+        if (old && problem_of<Terms>(*old).empty()) c.current.quorum = std::move(*old);
+        else if (!problem_of<Terms>(alone).empty()) c.current.quorum = Quorum{};
+    }
+    membership::record_rule<Terms>(c);
+    return c;
 }
 
 /// Plans how the node of this log becomes the only member, with `alone` as its quorum system. A
@@ -102,7 +144,8 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
     // A node that has not arrived waits for a leader, even where it would decide alone
     // (rule: arrived-before-campaign; Z67).
     bool const campaigns = log.joined || history.began_with(self);
-    if (campaigns && decides_alone(newest->value, self))
+    if (campaigns && decides_alone(newest->value, self) &&
+        !membership::check_rules<Terms>(newest->value))
         return refuse(name + " is already a quorum by itself, with " +
                       membership::to_text(newest->value) +
                       ": no quorum is lost, so start it normally");
@@ -120,11 +163,9 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
                       ", so this node could not be elected; recover from another member");
 
     // The cluster gets a new UUID from who writes this.
-    s.next = {{alone, {{self, own->address, own->number, {}}}},
-              std::nullopt,
-              newest->value.next_number,
-              false,
-              newest->value.era};
+    s.next = lone_configuration<Terms>({self, own->address, own->number, {}}, alone,
+                                       log.configurations.back().payload.view(),
+                                       newest->value.next_number, newest->value.era);
     s.ballot = {own_term, self};
     s.report = {self.id,      membership::to_text(newest->value),
                 {},           history.last_id(),
@@ -142,5 +183,7 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
 }
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif

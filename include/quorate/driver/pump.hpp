@@ -17,6 +17,7 @@
 #include <quorate/driver/apply_lag.hpp>
 #include <quorate/driver/contradiction_text.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/rule_guard.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/waiters/waiters.hpp>
@@ -26,6 +27,7 @@
 #include <quorate/message.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/quorum_of.hpp>
+#include <quorate/quorums/is_shipped.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/timing/functions.hpp>
@@ -430,6 +432,9 @@ private:
         if (effects.fatal != errc::ok)
             return fail({effects.fatal,
                          to_text(effects.shown, raft_->current_term(), raft_->last_index())});
+        if constexpr (!quorums::is_shipped<quorum>)
+            if (auto bad = check_rules_after<typename Policies::terms>(effects, *raft_))
+                return fail(std::move(bad));
         for (auto const& w : effects.writes) {
             if (!std::holds_alternative<core::writes::append_entries>(w.what)) has_upkeep_ = true;
             disk_.begin_write(w.number);

@@ -25,6 +25,7 @@
 #include <quorate/driver/space_monitor.hpp>
 #include <quorate/driver/storage_check.hpp>
 #include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/stored_rules.hpp>
 #include <quorate/driver/stuck_log.hpp>
 #include <quorate/driver/type_record.hpp>
 #include <quorate/driver/waiters/admin_calls.hpp>
@@ -748,7 +749,7 @@ private:
             return;
         }
         if (auto* const opened = disk_.opened())
-            is_load_due_ = conductor_.listen_before_load(*opened);
+            is_load_due_ = conductor_.listen_before_load(*opened, types_);
         if (is_load_due_) return;
         bool const was_short = disk_.is_short();
         if (disk_.put_off(pump_.now())) {
@@ -798,11 +799,15 @@ private:
 
     /// The record goes to the disk before the first command does (rule: types-checked-at-open).
     bool must_record_types() {
-        if (!pump_.has_new_command() || !is_open() || pump_.bad()) return false;
+        constexpr bool has_rules = has_rule_file<rules_of<Policies>, decltype(types_)>;
+        bool const has_no_types = !pump_.has_new_command();
+        if ((has_no_types && !has_rules) || !is_open() || !pump_.works()) return false;
         if (types_pause_.until != instant::max() && !types_pause_.has_passed(pump_.now()))
             return false;
         auto const* const c = pump_.raft()->configuration();
-        return c && types_.extend_to(machine_.traits().usable(c->era.level));
+        bool const lacks_types =
+            c && !has_no_types && types_.extend_to(machine_.traits().usable(c->era.level));
+        return must_record_rules<rules_of<Policies>>(types_, *pump_.raft()) || lacks_types;
     }
     /// The log does not depend on the record. If the disk has failed, its next sync says so.
     void end_types() {

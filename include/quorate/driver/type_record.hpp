@@ -38,6 +38,7 @@ struct recorded_types {
     struct alternative {
         std::uint64_t fingerprint = 0;  ///< known_types::upto
         std::string text;               ///< machine_traits::command_text
+        friend bool operator==(alternative const&, alternative const&) = default;
     };
     incarnation store;  ///< a file that an earlier store left in the directory does not count
     std::vector<alternative> alternatives;
@@ -250,6 +251,16 @@ private:
     std::vector<codecs::name_place> recorded_;
 };
 
+/// What the program's own quorum type answered, for as long as the log does not record that; see
+/// stored_rules.hpp. Each row has a digest, and the encoding of its system.
+template <class Files>
+struct rule_file {
+    record_file<Files> file;
+    std::vector<recorded_types::alternative> rows{};
+    log_id configuration{};  ///< the one that `rows` were made from; none if they were read
+    bool is_due = false;     ///< the file lacks `rows`
+};
+
 /// The record of one directory. `open` and `write` block, and never run at the same time as another
 /// member function.
 template <class Files>
@@ -265,10 +276,13 @@ public:
                    machine.stored_result_text ? directory : std::string{},
                    {true, machine.results, machine.stored_result_text}},
           names_{files, machine.outlines ? directory : std::string{}},
-          restore_file_{files, directory, restore_file_name} {}
+          restore_file_{files, directory, restore_file_name},
+          rules_{{files, directory, "quorum_rule"}} {}
 
     /// The file of the `restore_record`, which has the same directory and format.
     record_file<Files>& restore_file() { return restore_file_; }
+    /// If it is due, `write` writes only this file. `open` does not read it.
+    rule_file<Files>& rules() { return rules_; }
 
     /// Fails with wrong_policies if a recorded type differs from this program's.
     [[gnu::cold]] failure open(incarnation store) {
@@ -295,6 +309,11 @@ public:
         return commands_.extend_to(count) || lacks_results || lacks_names_;
     }
     [[gnu::cold]] failure write() {
+        if (rules_.is_due) {  // the types may not be certain yet
+            auto bad = rules_.file.write(rules_.rows);
+            rules_.is_due = static_cast<bool>(bad);
+            return bad;
+        }
         lacks_names_ = names_.is_used();
         if (auto f = commands_.write()) return f;
         if (auto f = results_.write()) return f;
@@ -318,6 +337,7 @@ private:
     type_file<Files> results_;
     name_file<Files> names_;
     record_file<Files> restore_file_;
+    rule_file<Files> rules_;
     bool lacks_names_ = false;  ///< their file is missing, or has other names
 };
 
@@ -331,11 +351,14 @@ void note_level([[maybe_unused]] Options const& o, [[maybe_unused]] machine_trai
                 [[maybe_unused]] std::uint32_t level) {
     if constexpr (shares_type_record<Options>) o.store.log->types().note_level(machine, level);
 }
-/// The highest level with which a node of these options begins a cluster.
+/// The highest level with which a node of these options begins a cluster. `rule_level` is
+/// `membership::rule_level` of its quorum type.
 template <class Options>
-std::uint32_t first_level([[maybe_unused]] Options const& o, machine_traits const& machine) {
-    if constexpr (shares_type_record<Options>) return o.store.log->types().first_level(machine);
-    else return machine.level_known();
+std::uint32_t first_level([[maybe_unused]] Options const& o, machine_traits const& machine,
+                          std::uint32_t rule_level) {
+    if constexpr (shares_type_record<Options>)
+        return o.store.log->types().first_level(machine, rule_level);
+    else return machine.level_known() | rule_level;
 }
 
 /// For a node whose log is not in a directory of a real file system.

@@ -30,9 +30,7 @@ template <class Quorum>
 bool has_quorum_without(membership::configuration<Quorum> const& c,
                         std::vector<node_id> const& lost) {
     auto const in = [&](membership::electorate<Quorum> const& e) {
-        auto const left =
-            slots_where(e.quorum, [&](node_id id) { return std::ranges::count(lost, id) == 0; });
-        return commits(e.quorum, left) && elects(e.quorum, left);
+        return e.decides_with([&](node_id id) { return std::ranges::count(lost, id) == 0; });
     };
     return in(c.current) && (!c.joint || in(*c.target));
 }

@@ -7,14 +7,18 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/codecs/added_fields.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/membership/era.hpp>
 #include <quorate/membership/placement.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/is_shipped.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -37,6 +41,8 @@ struct member {
 /// No half of a configuration has more members.
 inline constexpr std::size_t members_max = 64;
 inline constexpr std::size_t address_size_max = 255;
+/// The address of a raw node. In a stored configuration, a zero byte and a digest may follow it.
+inline constexpr std::string_view no_address = "-";
 
 /// A witness gets committed entries with each heartbeat, or as soon as it lacks this many. So it
 /// syncs far less often than the data voters.
@@ -48,7 +54,7 @@ inline constexpr std::uint64_t witness_batch = 256;
 /// a node was wiped, its seat falls vacant before its id comes back as another member.
 ///
 /// Invariant of a decoded one: ids are unique, ascending and not zero, and the voters that are
-/// members commit and elect.
+/// members commit and elect. For a type of the program's own, `check_rules` checks the latter.
 template <class Quorum>
 struct electorate {
     Quorum quorum;
@@ -57,6 +63,13 @@ struct electorate {
     /// See also `lender_of`.
     std::vector<placement> placements{};
     bool autopilot_paused = false;
+    /// Set after a restore or a recovery, if the quorum type has no value with one member. This
+    /// member then decides alone, and `quorum` is only pending: it is the system that takes effect
+    /// once its voters are members, or a default value if none is known.
+    codecs::unencoded<node_id> sole_voter{};
+    /// What `quorum` answered in the program that stored it; 0 if that is not recorded. See
+    /// rule_check.hpp.
+    codecs::unencoded<std::uint64_t> rule_digest{};
 
     friend bool operator==(electorate const&, electorate const&) = default;
 
@@ -89,8 +102,33 @@ struct electorate {
     slot_set held() const {
         return slots_where(quorum, [&](node_id id) { return find(id) != nullptr; });
     }
+    /// The IDs that have a vote, vacant seats included.
+    std::vector<node_id> voters() const {
+        if (*sole_voter) return {*sole_voter};
+        std::vector<node_id> ids;
+        for (node_id const id : quorum.members()) ids.push_back(id);
+        return ids;
+    }
+    /// Whether the voters that satisfy `takes_part(node_id)` form a quorum of this kind.
+    template <class Pred>
+    bool is_quorum(question which, Pred takes_part) const {
+        if (*sole_voter) return takes_part(*sole_voter);
+        return quorums::decides(quorum, which, slots_where(quorum, takes_part));
+    }
+    /// Whether those voters both commit and elect.
+    template <class Pred>
+    bool decides_with(Pred takes_part) const {
+        return is_quorum(question::commits, takes_part) && is_quorum(question::elects, takes_part);
+    }
     /// Do the voters that are members commit and elect?
-    bool decides() const { return commits(quorum, held()) && elects(quorum, held()); }
+    bool decides() const {
+        return decides_with([&](node_id id) { return find(id) != nullptr; });
+    }
+    /// Whether this is a raw node's. Its members have no addresses, so the first one's can carry
+    /// `rule_digest` past earlier releases, which ignore it.
+    bool is_raw() const { return !members.empty() && members.front().address == no_address; }
+    /// Whether it needs `extended_format`.
+    bool is_extended() const { return *sole_voter || (rule_digest != 0 && !is_raw()); }
     bool has_witness() const {
         for (member const& m : members)
             if (is_witness(m.who.store)) return true;
@@ -98,6 +136,7 @@ struct electorate {
     }
     /// Is it a member that votes?
     bool is_voter(member_id who) const {
+        if (*sole_voter) return find(who) && who.id == *sole_voter;
         return find(who) &&
                std::ranges::any_of(quorum.members(), [&](node_id id) { return id == who.id; });
     }
@@ -136,6 +175,7 @@ struct configuration {
     bool has_placements() const {
         return current.has_placements() || (target && target->has_placements());
     }
+    bool is_extended() const { return current.is_extended() || (target && target->is_extended()); }
     /// Calls `f(member const&)` once for each (id, incarnation) of either half.
     template <class F>
     void for_each_member(F&& f) const {
@@ -146,16 +186,39 @@ struct configuration {
     }
 };
 
+/// Writes `no_address`, a zero byte and the digest as one text.
+inline void encode_raw_address(writer& out, std::uint64_t rule_digest) {
+    out.u32(10);
+    out.u8(no_address.front());
+    out.u8(0);
+    out.u64(rule_digest);
+}
+/// The digest that `encode_raw_address` has written; 0 for any other address.
+inline std::uint64_t digest_in_address(std::string_view address) {
+    reader in{std::as_bytes(std::span{address})};
+    bool const is_marked = in.u8() == no_address.front() && in.u8() == 0;
+    auto const digest = in.u64();
+    return is_marked && in.done() ? digest : 0;
+}
+
 template <class Quorum>
-void encode(writer& out, electorate<Quorum> const& e, bool with_placements = false) {
-    quorums::encode_quorum(out, e.quorum);
+void encode(writer& out, electorate<Quorum> const& e, bool with_placements = false,
+            bool is_extended = false) {
+    if (*e.sole_voter && !id_list::make(e.quorum.members())) out.text("");
+    else quorums::encode_quorum(out, e.quorum);
     out.u32(static_cast<std::uint32_t>(e.members.size()));
     for (auto const& m : e.members) {
         out.number(m.who.id);
         out.uuid(m.who.store);
         out.number(m.number);
-        out.text(m.address);
+        if (e.rule_digest != 0 && !is_extended && e.is_raw() && &m == &e.members.front())
+            encode_raw_address(out, e.rule_digest);
+        else out.text(m.address);
         out.u8(m.priority);
+    }
+    if (is_extended) {
+        out.u64(e.rule_digest);
+        out.number(*e.sole_voter);
     }
     if (!with_placements) return;
     out.u8(e.autopilot_paused ? 1 : 0);
@@ -172,12 +235,12 @@ void encode(writer& out, electorate<Quorum> const& e, bool with_placements = fal
 /// have two winners (rule: one-winner-per-term).
 template <class Quorum>
 void encode(writer& out, configuration<Quorum> const& c, std::string_view terms) {
-    encode(out, c.era, c.has_witness(), c.has_placements());
+    encode(out, c.era, c.has_witness(), c.has_placements(), c.is_extended());
     out.text(terms);
     out.number(c.next_number);
-    encode(out, c.current, c.has_placements());
+    encode(out, c.current, c.has_placements(), c.is_extended());
     out.u8(!c.target ? 0 : c.joint ? 1 : 2);
-    if (c.target) encode(out, *c.target, c.has_placements());
+    if (c.target) encode(out, *c.target, c.has_placements(), c.is_extended());
 }
 
 /// The reader fails unless the placements ascend, and each has a valid zone or is a spare.
@@ -200,8 +263,11 @@ void encode(writer& out, configuration<Quorum> const& c, std::string_view terms)
 
 /// Total: nothing unless the bytes are an electorate that keeps its invariant.
 template <class Quorum>
-std::optional<electorate<Quorum>> decode_electorate(reader& in, bool with_placements = false) {
-    auto quorum = quorums::decode_quorum<Quorum>(in);
+std::optional<electorate<Quorum>> decode_electorate(reader& in, bool with_placements = false,
+                                                    bool is_extended = false) {
+    bool const has_system = !is_extended || reader{in}.u32() != 0;
+    if (!has_system) in.u32();
+    auto quorum = has_system ? quorums::decode_quorum<Quorum>(in) : std::optional{Quorum{}};
     auto const count = in.u32();
     if (!quorum || std::ranges::size(quorum->members()) > quorum_members_max) return std::nullopt;
     if (count == 0 || count > members_max) return std::nullopt;
@@ -218,8 +284,17 @@ std::optional<electorate<Quorum>> decode_electorate(reader& in, bool with_placem
         if (!in.ok() || !ascending || address.size() > address_size_max) return std::nullopt;
         e.members.push_back({{id, store}, std::string{address}, number, priority});
     }
+    if (is_extended) {
+        e.rule_digest = in.u64();
+        e.sole_voter = in.number<node_id>();
+    } else if (e.rule_digest = digest_in_address(e.members.front().address); e.rule_digest != 0) {
+        e.members.front().address = no_address;
+    }
     if (with_placements) decode_placements(in, e.placements, e.autopilot_paused);
-    return in.ok() && e.decides() ? std::optional{std::move(e)} : std::nullopt;
+    if (!in.ok() || (!has_system && !*e.sole_voter)) return std::nullopt;
+    // A program's own type that has no quorum must still decode, or no recovery could replace it.
+    bool const is_checked_later = !quorums::is_shipped<Quorum> && !*e.sole_voter;
+    return is_checked_later || e.decides() ? std::optional{std::move(e)} : std::nullopt;
 }
 
 /// Does each id name one store, in both halves together (rule: node-is-its-store; Z56)? Has every
@@ -261,16 +336,19 @@ std::optional<configuration<Quorum>> decode_configuration(bytes_view bytes,
     auto const era = decode_era(in);
     if (in.text() != terms) return std::nullopt;
     auto const next_number = in.number<member_number>();
-    auto const format = reader{bytes}.u8();
-    auto current = decode_electorate<Quorum>(in, format == placement_format);
+    reader head{bytes};
+    auto const format = read_format(head);
+    bool const is_extended = reader{bytes}.u8() != format;
+    auto current = decode_electorate<Quorum>(in, format == placement_format, is_extended);
     if (!current) return std::nullopt;
     configuration<Quorum> c{std::move(*current), std::nullopt, next_number, false, era};
     auto const kind = in.u8();
     c.joint = kind == 1;
     if (kind == 1 || kind == 2)
-        c.target = decode_electorate<Quorum>(in, format == placement_format);
+        c.target = decode_electorate<Quorum>(in, format == placement_format, is_extended);
     if (kind > 2 || (kind != 0 && !c.target) || !in.done()) return std::nullopt;
     if (format != format_of(era, c.has_witness(), c.has_placements())) return std::nullopt;
+    if (is_extended != c.is_extended()) return std::nullopt;
     return are_members_lawful(c) ? std::optional{std::move(c)} : std::nullopt;
 }
 
@@ -287,12 +365,15 @@ inline std::pair<std::string, std::string> name_rules(bytes_view bytes) {
 }
 
 /// The quorum system that a configuration entry of any term policy leads to: the new one if the
-/// entry is joint. Nothing if its type is not `Quorum`.
+/// entry is joint, and the pending one if a member votes alone. Nothing if there is none, or if its
+/// type is not `Quorum`.
 template <class Quorum>
 std::optional<Quorum> quorum_system_in(bytes_view bytes) {
     auto c = decode_configuration<Quorum>(bytes, name_rules(bytes).first);
     if (!c) return std::nullopt;
-    return std::move(c->joint && c->target ? c->target->quorum : c->current.quorum);
+    auto& e = c->joint && c->target ? *c->target : c->current;
+    if (!id_list::make(e.quorum.members())) return std::nullopt;
+    return std::move(e.quorum);
 }
 
 /// The number for the next new member, by a configuration entry of whatever quorum system and term

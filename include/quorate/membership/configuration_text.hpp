@@ -8,6 +8,7 @@
 #include <quorate/membership/configuration.hpp>
 #include <quorate/optional_members.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/id_list.hpp>
 #include <quorate/quorums/lease.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
@@ -50,6 +51,15 @@ std::string rule_text(Quorum const& q) {
     }
 }
 
+/// The rule that is in effect: that of the system, or "node 1 alone, pending flexible of {1, 2}".
+template <class Quorum>
+std::string rule_text(electorate<Quorum> const& e) {
+    if (!*e.sole_voter) return rule_text(e.quorum);
+    auto out = codecs::concat({"node ", e.sole_voter->value, " alone"});
+    if (id_list::make(e.quorum.members())) out.append(", pending ").append(rule_text(e.quorum));
+    return out;
+}
+
 /// "majority of {1, 2, 3}, witnesses {3}, learners {4}"
 template <class Quorum>
 [[gnu::cold]] std::string to_text(electorate<Quorum> const& e) {
@@ -62,9 +72,9 @@ template <class Quorum>
             (e.placement_of(m.who.id).spare ? spares : learners).push_back(m.who.id);
         if (is_witness(m.who.store)) witnesses.push_back(m.who.id);
     }
-    for (node_id id : e.quorum.members())
+    for (node_id id : e.voters())
         if (!e.find(id)) vacant.push_back(id);
-    auto out = rule_text(e.quorum);
+    auto out = rule_text(e);
     if (!witnesses.empty()) out += codecs::concat({", witnesses ", ids_text(witnesses)});
     if (!vacant.empty()) out += codecs::concat({", vacant ", ids_text(vacant)});
     if (!learners.empty()) out += codecs::concat({", learners ", ids_text(learners)});

@@ -33,14 +33,22 @@ inline constexpr std::uint8_t witness_format = 4;
 /// Like `era_format`, with placements after each list of members. It is written while there is a
 /// zone or a spare, or the autopilot is paused (rule: zones-need-their-level).
 inline constexpr std::uint8_t placement_format = 5;
+/// Is added to any of these formats if each half ends with its rule's digest and its sole voter.
+inline constexpr std::uint8_t extended_format = 0x40;
+
+/// The format of a configuration entry, without `extended_format`.
+inline std::uint8_t read_format(reader& in) {
+    return static_cast<std::uint8_t>(in.u8() & ~unsigned{extended_format});
+}
 
 constexpr std::uint8_t format_of(era const& e, bool has_witness, bool has_placements) {
     if (has_placements) return placement_format;
     return has_witness ? witness_format : e.level == 0 ? plain_format : era_format;
 }
-inline void encode(writer& out, era const& e, bool has_witness = false,
-                   bool has_placements = false) {
-    out.u8(format_of(e, has_witness, has_placements));
+inline void encode(writer& out, era const& e, bool has_witness = false, bool has_placements = false,
+                   bool is_extended = false) {
+    auto const format = format_of(e, has_witness, has_placements);
+    out.u8(is_extended ? static_cast<std::uint8_t>(format | extended_format) : format);
     if (e.level == 0 && !has_witness) return;
     out.uuid(e.level == 0 ? cluster_id{} : e.cluster);
     out.u32(e.level);
@@ -48,7 +56,7 @@ inline void encode(writer& out, era const& e, bool has_witness = false,
 /// The reader fails at another format.
 inline era decode_era(reader& in) {
     era e;
-    auto const format = in.u8();
+    auto const format = read_format(in);
     if (format == plain_format) return e;
     e.cluster = in.uuid<cluster_id>();
     e.level = in.u32();

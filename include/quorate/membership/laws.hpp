@@ -9,6 +9,7 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/membership/rule_check.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/ground.hpp>
@@ -20,6 +21,7 @@
 #include <ranges>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
@@ -31,10 +33,11 @@ namespace quorate::inline v1::membership {
 /// Checks a list of members, things with an `id`, an `address`, a `priority` and a `witness` flag
 /// that ascend by id, and the quorum system that they are for. A failure says what is wrong; its
 /// text begins with `call`, "bootstrap" or "change". Without this check a system could be
-/// bootstrapped in which an election misses a commit (rule: commits-meet-elections).
+/// bootstrapped in which an election misses a commit (rule: commits-meet-elections). With a
+/// `sole_voter`, the system is only pending, and is checked when it takes effect.
 template <term_policy Terms, std::ranges::random_access_range Members, quorum_rule Quorum>
 [[gnu::cold]] failure check_members(std::string_view call, Members const& members,
-                                    Quorum const& quorum) {
+                                    Quorum const& quorum, node_id sole_voter = {}) {
     auto const bad = [&](std::string text) {
         return failure{errc::configuration_invalid, std::string{call}.append(": ").append(text)};
     };
@@ -56,6 +59,13 @@ template <term_policy Terms, std::ranges::random_access_range Members, quorum_ru
             return bad(codecs::concat(
                 {"member ", name, " is a witness, which never leads; give it priority 0"}));
     }
+    if (sole_voter) {
+        for (auto const& m : members)
+            if (m.id == sole_voter && !m.witness) return {};
+        return bad(codecs::concat({"node ", sole_voter.value,
+                                   " is the only voter, so it must stay until a quorum system "
+                                   "takes effect"}));
+    }
     if (std::ranges::empty(quorum.members())) return bad("the quorum system has no members");
     if (!id_list::make(quorum.members()))
         return bad("the quorum system must have 1 to 32 members, with unique nonzero ids");
@@ -66,6 +76,8 @@ template <term_policy Terms, std::ranges::random_access_range Members, quorum_ru
     if (!laws.empty())
         return bad(codecs::concat({"this quorum system is unsafe with the term policy ",
                                    Terms::name, ": ", to_text(laws)}));
+    if (auto problem = check_round_trip<Terms>(quorum); !problem.empty())
+        return bad(std::move(problem));
     auto const data_voters = slots_where(quorum, [&](node_id voter) {
         for (auto const& m : members)
             if (m.id == voter) return !m.witness;
@@ -91,7 +103,7 @@ template <term_policy Terms, class Quorum>
     std::vector<place> places;
     for (member const& m : e.members)
         places.push_back({m.who.id, m.address, m.priority, is_witness(m.who.store)});
-    return check_members<Terms>(call, places, e.quorum);
+    return check_members<Terms>(call, places, e.quorum, *e.sole_voter);
 }
 
 /// The members of a quorum system whose seats are held, as a system of its own, with the stores
@@ -101,7 +113,13 @@ template <term_policy Terms, class Quorum>
 template <class Quorum>
 class held_seats {
 public:
-    [[gnu::cold]] explicit held_seats(electorate<Quorum> const& e) : quorum_{&e.quorum} {
+    [[gnu::cold]] explicit held_seats(electorate<Quorum> const& e)
+        : quorum_{*e.sole_voter ? nullptr : &e.quorum} {
+        if (auto const* const sole = e.find(*e.sole_voter)) {
+            members_.push_back(sole->who.id);
+            stores_.push_back(sole->who.store);
+        }
+        if (!quorum_) return;
         auto const voters = std::ranges::size(e.quorum.members());
         std::vector<std::size_t> places;
         for (node_id id : e.quorum.members()) {
@@ -118,18 +136,24 @@ public:
     std::vector<node_id> const& members() const { return members_; }
     /// Of members(), in the same order.
     quorums::store_list stores() const { return stores_; }
-    bool commits(slot_set s) const { return quorate::commits(*quorum_, slots(s)); }
-    bool elects(slot_set s) const { return quorate::elects(*quorum_, slots(s)); }
-    bool symmetric() const { return quorums::is_symmetric(*quorum_); }
+    bool commits(slot_set s) const {
+        return quorum_ ? quorate::commits(*quorum_, slots(s)) : has_sole_voter(s);
+    }
+    bool elects(slot_set s) const {
+        return quorum_ ? quorate::elects(*quorum_, slots(s)) : has_sole_voter(s);
+    }
+    bool symmetric() const { return !quorum_ || quorums::is_symmetric(*quorum_); }
     std::optional<gate_tree> gates(question which) const {
+        if (!quorum_) return std::nullopt;
         bool const all = members_.size() == std::ranges::size(quorum_->members());
         return all ? quorums::gates_of(*quorum_, which) : std::nullopt;
     }
 
 private:
     slot_set slots(slot_set s) const { return slots_(s & slot_set::first(members_.size())); }
+    bool has_sole_voter(slot_set s) const { return !members_.empty() && s.contains(0); }
 
-    Quorum const* quorum_;
+    Quorum const* quorum_;  ///< null if a member votes alone
     std::vector<node_id> members_;
     std::vector<incarnation> stores_;
     quorums::slot_map slots_;

@@ -11,6 +11,7 @@
 #include <quorate/known_types.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/laws.hpp>
+#include <quorate/membership/rule_check.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
@@ -114,7 +115,7 @@ template <term_policy Terms, class Quorum>
     if (era.level != 0) era.level |= now.era.level & levels::of_library;
     auto const refused = [](char const* why) { return failure{errc::configuration_invalid, why}; };
     if (auto bad = check_electorate<Terms>("membership change", next)) return bad;
-    if (auto bad = check_placements("membership change", next.placements, next.quorum.members()))
+    if (auto bad = check_placements("membership change", next.placements, next.voters()))
         return bad;
 
     auto to = arrive(now, next);
@@ -137,6 +138,8 @@ template <term_policy Terms, class Quorum>
                        "membership change: zones, spares and the autopilot need a higher level; "
                        "start the servers with --zone or --autopilot, and run `quoratectl "
                        "upgrade` (in C++, add levels::with_zones to the level)"};
+    if (next.rule_digest != 0) record_rule<Terms>(to->current);  // it may be another system's
+    record_rule<Terms>(*to);
     if (to->current == now.current && to->era == now.era) return plan<Quorum>{};
 
     bool const new_voters = std::ranges::any_of(next.members, [&](member const& m) {

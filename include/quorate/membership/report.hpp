@@ -42,7 +42,9 @@ struct wanted_member {
 template <class Quorum>
 struct wanted_membership {
     std::vector<wanted_member> members;  ///< in any order
-    Quorum quorum;                       ///< its members must be listed above
+    /// Its members must be listed above. Only a pending system (`electorate::sole_voter`) may lack
+    /// some, and then stays pending.
+    Quorum quorum;
     /// The configuration that this was made from, `at` in a report. If another one is the newest by
     /// then, the change is refused with membership_changed. None: it replaces whatever there is.
     log_id based_on{};

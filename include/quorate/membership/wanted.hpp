@@ -11,6 +11,7 @@
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/plan.hpp>
 #include <quorate/membership/report.hpp>
+#include <quorate/quorums/id_list.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -41,7 +42,11 @@ template <class Quorum, class StoreOf>
                              m.priority});
     }
     std::ranges::sort(e.members, {}, [](member const& m) { return m.who.id; });
-    auto const& voters = w.quorum.members();
+    if (*now.current.sole_voter && w.quorum == now.current.quorum) {
+        auto const seats = id_list::make(e.quorum.members());
+        if (!seats || e.held() != seats->all()) e.sole_voter = now.current.sole_voter;
+    }
+    auto const voters = e.voters();
     for (member const& m : e.members) {
         auto const& wanted = *std::ranges::find(w.members, m.who.id, &wanted_member::id);
         auto p = now.current.placement_of(m.who.id);

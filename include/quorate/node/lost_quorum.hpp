@@ -46,8 +46,9 @@ std::pair<lost_quorum_report, failure> look_at_lost_quorum(
 }
 
 /// Makes the node of this store the only member, and gives its cluster the UUID `fresh`, which must
-/// not be the old one. `alone` is a quorum system of this node only. Precondition: no process has
-/// the store open.
+/// not be the old one. `alone` is a quorum system of this node only. If the type has no such value,
+/// pass a default one: the node then votes alone, until a membership change has added all voters of
+/// the old system, or names another system. Precondition: no process has the store open.
 ///
 /// Blocks the calling thread. Errors: configuration_invalid (why it must not be done), store_*.
 /// After store_io or store_full a part may have been written: try again, with another `fresh`.

@@ -14,7 +14,9 @@
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/machine/state_checksum.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
+#include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/stored_rules.hpp>
 #include <quorate/driver/type_record.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/entry_run.hpp>
@@ -238,8 +240,9 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
     rehearsal out;
     work_progress unseen;
     bad = driver::check_has_data("rehearse", log.identity.store, copy.witness);
-    if (!bad)
-        bad = driver::make_type_record<Policies>(copy, machine.traits()).open(log.identity.store);
+    auto types = driver::make_type_record<Policies>(copy, machine.traits());
+    if (!bad) bad = types.open(log.identity.store);
+    if (!bad) bad = driver::rehearse_rules<driver::rules_of<Policies>>(log, types);
     if (!bad) bad = machine.check_is_scratch("rehearse");
     if (!bad) bad = shelf.restore(log, machine, unseen);
     if (!bad) bad = rehearsals::rewind(shelf, log, machine, plan);

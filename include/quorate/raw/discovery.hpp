@@ -9,9 +9,12 @@
 #include <optional>
 #include <quorate/entropy.hpp>
 #include <quorate/membership/laws.hpp>
+#include <quorate/membership/rule_check.hpp>
+#include <quorate/quorums/is_shipped.hpp>
 #include <quorate/raw/options.hpp>
 #include <quorate/raw/packet.hpp>
 #include <quorate/raw/protocol.hpp>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -115,6 +118,7 @@ public:
     /// Called in each flush.
     void run(protocol<Rules>& p) {
         if (p.requests().survey) continue_request(p);
+        else if constexpr (!quorums::is_shipped<quorum>) record_old_rule(p);
     }
 
 private:
@@ -142,13 +146,27 @@ private:
         auto const add = [&](node_id id) {
             if (membership::members_max < members.size()) return;  // refused below
             // A configuration needs an address, which only the caller knows.
-            members.push_back({id == self.id ? self : member_id{id, {}}, "-"});
+            members.push_back(
+                {id == self.id ? self : member_id{id, {}}, std::string{membership::no_address}});
             for (auto i = members.size() - 1; i != 0 && id < members[i - 1].who.id; --i)
                 std::swap(members[i], members[i - 1]);
         };
         for (node_id const id : wanted.quorum.members()) add(id);
         for (node_id const id : wanted.learners) add(id);
-        return membership::check_electorate<typename Rules::terms>(call, next_);
+        auto bad = membership::check_electorate<typename Rules::terms>(call, next_);
+        if (!bad) membership::record_rule<typename Rules::terms>(next_);
+        return bad;
+    }
+
+    /// A configuration of an earlier release lacks the digest of its rule. The leader adds it, by a
+    /// change that keeps all members (rule: rules-keep-their-answers).
+    void record_old_rule(protocol<Rules>& p) {
+        if (!p.leads() || p.raft().configuration()->current.rule_digest != 0) return;
+        if (p.now() < record_at_ || core::check_change(p.raft().state())) return;
+        record_at_ = after(p, 1);  // the core refuses it until a quorum has answered
+        auto same = p.raft().configuration()->current;
+        membership::record_rule<typename Rules::terms>(same);
+        p.step([&](auto& raft, auto& out) { static_cast<void>(raft.change(same, p.now(), out)); });
     }
 
     [[gnu::cold]] void answer(protocol<Rules>& p, probe const& question) {
@@ -268,6 +286,7 @@ private:
     instant listen_until_;
     term term_;  // of a change
     instant give_up_at_;
+    instant record_at_ = instant::min();
 };
 
 }  // namespace quorate::inline v1::raw

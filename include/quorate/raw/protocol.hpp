@@ -9,7 +9,10 @@
 #include <quorate/core/raft.hpp>
 #include <quorate/driver/contradiction_text.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/rule_guard.hpp>
 #include <quorate/entropy.hpp>
+#include <quorate/membership/rule_check.hpp>
+#include <quorate/quorums/is_shipped.hpp>
 #include <quorate/raw/options.hpp>
 #include <quorate/raw/packet.hpp>
 #include <quorate/raw/record_loader.hpp>
@@ -55,6 +58,10 @@ public:
           sealed_at_{now} {
         auto const names = codecs::concat({quorum::name, " ", Rules::terms::name});
         policies_ = codecs::crc32c(0, std::as_bytes(std::span{names}));
+        if constexpr (!quorums::is_shipped<quorum>)
+            if (auto const* const c = raft_.configuration();
+                !error_ && c && driver::may_decide_by(*c, raft_.self()))
+                error_ = membership::check_rules<typename Rules::terms>(*c);
     }
 
     raw_options const& options() const { return options_; }
@@ -296,6 +303,9 @@ private:
         if (e.fatal != errc::ok)
             return fail(
                 {e.fatal, driver::to_text(e.shown, raft_.current_term(), raft_.last_index())});
+        if constexpr (!quorums::is_shipped<quorum>)
+            if (auto bad = driver::check_rules_after<typename Rules::terms>(e, raft_))
+                return fail(std::move(bad));
         for (auto const& w : e.writes) {
             log_.stage(w, command, received);
             if (std::holds_alternative<core::writes::truncate_after>(w.what)) loader_.cancel();

@@ -96,6 +96,18 @@ inline failure check_decodes(local_identity const& reader, local_identity const&
     return {};
 }
 
+/// Does this node's quorum type answer as the other's does? Only the newer configuration counts,
+/// because the older one's system may have been replaced (rule: rules-keep-their-answers).
+inline failure check_rule(local_identity const& self, local_identity const& other) {
+    if (!self.check_rule || other.rule.empty() || other.configuration < self.configuration)
+        return {};
+    auto bad = self.check_rule(other.rule);
+    if (bad)
+        bad.text =
+            codecs::concat({name_of(self), " differs from ", name_of(other), ": ", bad.text});
+    return bad;
+}
+
 /// Do these two read each other's commands and results? Without a level in the newest configuration
 /// that either knows, their types must be the same. With one, the alternatives must that both know,
 /// and both must know all that the log may have (rule: types-agree). A witness reads
@@ -139,7 +151,9 @@ inline failure check_types(local_identity const& self, local_identity const& oth
     auto const supports = [&](local_identity const& one) {
         auto const zones = one.knows_witnesses ? levels::with_zones : 0U;
         auto const state_types = one.knows_state_types ? levels::with_state_types : 0U;
-        return levels::covers(one.commands.level | zones | state_types, newest.level);
+        // A program that lacks the digests has the same protocol version, and refuses by itself.
+        return levels::covers(one.commands.level | zones | state_types | levels::with_rule_digests,
+                              newest.level);
     };
     if (by_level && !supports(other) && other.knows_witnesses &&
         levels::covers(other.commands.level | levels::of_library, newest.level))
@@ -225,7 +239,8 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
                                     ? ", or give quorate_witness that of the servers with --terms"
                                     : ""})};
     if (auto bad = check_decodes(self, other.sender)) return bad;
-    return check_decodes(other.sender, self);
+    if (auto bad = check_decodes(other.sender, self)) return bad;
+    return check_rule(self, other.sender);
 }
 
 /// Judges an answer, for the dialler. The answer must also come from the node that was dialled.

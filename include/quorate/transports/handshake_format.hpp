@@ -48,6 +48,11 @@ inline constexpr std::size_t refusal_size_max = 1024;
 inline constexpr std::size_t first_members_size_max = 1023;
 inline constexpr std::size_t cluster_name_size_max = 127;
 inline constexpr std::size_t affiliation_size_max = 512;
+/// A longer rule is left out.
+inline constexpr std::size_t rule_size_max = 1024;
+/// A hello with a rule announces this version, so that earlier releases skip the rule. Its
+/// connection still has the frames of version 6.
+inline constexpr std::uint32_t rule_version = 7;
 
 struct version_range {
     std::uint32_t least = protocol_version_least;
@@ -85,8 +90,10 @@ enum class handshake_kind : std::uint8_t {
 };
 
 [[gnu::cold]] inline void write_hello(writer& out, hello const& h) {
+    bool const has_rule =
+        6 <= h.versions.most && !h.sender.rule.empty() && h.sender.rule.size() <= rule_size_max;
     out.u32(h.versions.least);
-    out.u32(h.versions.most);
+    out.u32(has_rule ? std::max(h.versions.most, rule_version) : h.versions.most);
     out.u64(h.group);
     out.number(h.expected);
     out.number(h.sender.self.id);
@@ -126,13 +133,18 @@ enum class handshake_kind : std::uint8_t {
     constexpr auto unit = codecs::name_place_bytes;
     auto const name = std::string_view{h.sender.cluster_name}.substr(0, cluster_name_size_max);
     auto const affiliation = std::string_view{h.sender.affiliation}.substr(0, affiliation_size_max);
-    auto const rest = name.size() + affiliation.size();
+    bool const sends_rule =
+        has_rule && out.size() + 16 + name.size() + affiliation.size() + h.sender.rule.size() <=
+                        handshake_payload_max;
+    auto const rest =
+        name.size() + affiliation.size() + (sends_rule ? 4 + h.sender.rule.size() : 0);
     auto const used = out.size() + 4 + (rest == 0 ? 0 : 8 + rest);
     auto const room = handshake_payload_max - std::min(handshake_payload_max, used);
     out.text(std::string_view{h.sender.names}.substr(0, room / unit * unit));
     if (rest == 0) return;
     out.text(name);
     out.text(affiliation);
+    if (sends_rule) out.text(h.sender.rule);
 }
 
 inline std::string read_text(reader& in, std::size_t size_max) {
@@ -141,11 +153,12 @@ inline std::string read_text(reader& in, std::size_t size_max) {
     return std::string{in.ok() ? text : std::string_view{}};
 }
 
-/// Reads nothing unless a cluster's name or an affiliation follows.
-inline void read_belonging(reader& in, local_identity& sender) {
+/// Leaves `in` as it is unless a cluster's name or an affiliation follows.
+inline void read_belonging(reader& in, local_identity& sender, bool may_have_rule = false) {
     reader rest = in;
     auto name = read_text(rest, cluster_name_size_max);
     auto affiliation = read_text(rest, affiliation_size_max);
+    if (reader last = rest; may_have_rule) sender.rule = read_text(last, rule_size_max);
     if (!rest.ok() || (name.empty() && affiliation.empty())) return;
     sender.cluster_name = std::move(name);
     sender.affiliation = std::move(affiliation);
@@ -198,7 +211,7 @@ inline void read_belonging(reader& in, local_identity& sender) {
     h.sender.knows_state_types = 6 <= h.versions.most;
     if (6 <= h.versions.most) h.sender.names = read_text(in, handshake_payload_max);
     if (h.sender.names.size() % codecs::name_place_bytes != 0) in.fail();
-    if (6 <= h.versions.most) read_belonging(in, h.sender);
+    if (6 <= h.versions.most) read_belonging(in, h.sender, rule_version <= h.versions.most);
     // A later version may say more behind this. An older one can accept or refuse without knowing
     // what that is.
     if (h.versions.most <= protocol_version && in.remaining() != 0) in.fail();

@@ -325,6 +325,32 @@ BOOST_AUTO_TEST_CASE(a_node_of_the_version_before_hears_why_it_is_refused) {
     BOOST_TEST(contains(why.text, "protocol versions 1 to 1 and 2 to 6"), why.text);
 }
 
+// (rule: rules-keep-their-answers)
+BOOST_AUTO_TEST_CASE(a_rule_is_sent_where_version_6_skips_it_and_is_judged_if_it_is_not_older) {
+    auto h = hello_of(node(2), 1);
+    h.sender.rule = "theirs";
+    auto const read = decode_hello(encode(h)).value_or(hello{});
+    BOOST_TEST((read.sender == h.sender));
+    BOOST_TEST(read.versions.most == 7U);
+    BOOST_TEST(common_version(read.versions) == 6);
+
+    auto self = node(1);
+    BOOST_TEST(!judge(self, group, read));
+    self.check_rule = [](std::string_view rule) {
+        return failure{errc::wrong_quorum, std::string{rule}};
+    };
+    BOOST_TEST(judge(self, group, read).text ==
+               "node 1 at 127.0.0.1:7001 differs from node 2 at 127.0.0.1:7002: theirs");
+    self.configuration.index = {18};
+    BOOST_TEST(!judge(self, group, read));
+
+    h.sender.names = std::string(handshake_payload_max / 5 * 5, 'n');
+    h.sender.rule = std::string(rule_size_max, 'r');
+    BOOST_TEST(decode_hello(encode(h)).value_or(hello{}).sender.rule == h.sender.rule);
+    h.sender.rule += 'r';
+    BOOST_TEST(decode_hello(encode(h)).value_or(read).sender.rule == "");
+}
+
 // Otherwise a program of tomorrow could not be told by one of today what separates them.
 BOOST_AUTO_TEST_CASE(a_later_version_may_say_more_than_this_one_knows) {
     auto h = hello_of(node(2), 1);

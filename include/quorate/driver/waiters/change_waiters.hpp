@@ -19,6 +19,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/rule_check.hpp>
 #include <quorate/membership/wanted.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/time.hpp>
@@ -136,8 +137,8 @@ public:
                                     .last_index = raft.last_index(),
                                     .members = {},
                                     .level = raft.configuration()->era.level,
-                                    .level_possible = machine_.level_known() | shared,
-                                    .level_known = machine_.level_known() | shared};
+                                    .level_possible = own_level() | shared,
+                                    .level_known = own_level() | shared};
         r.last_term = raft.state().log.last_id().term;
         if (auto const since = raft.exposed_since()) r.exposed_for = pump_.now() - *since;
         if (is_witness(raft.self().store)) r.level_possible = r.level;
@@ -209,17 +210,25 @@ private:
                                         "leadership first"})};
         return {};
     }
+    std::uint32_t own_level() const {
+        return machine_.level_known() | membership::rule_level<quorum>;
+    }
+    /// Whether this witness can read a configuration with the digest of its rule.
+    bool reads_rule_digests(member_id witness) const {
+        auto const level = questions_.level_of(witness.id);
+        return (level.value_or(network_.level_of(witness).value_or(0)) &
+                levels::with_rule_digests) != 0;
+    }
     /// The highest level that this member knows; nothing if it has not said so. `shared` has the
     /// bits that a member supports without announcing them.
     std::optional<std::uint32_t> level_of(member_id who, std::uint32_t shared) const {
         if (is_witness(who.store)) return std::nullopt;
-        if (who == pump_.raft()->self()) return machine_.level_known() | shared;
+        if (who == pump_.raft()->self()) return own_level() | shared;
         auto level = questions_.level_of(who.id);
         if (!level) level = network_.level_of(who);
         if (level && questions_.knows_witnesses(who.id).value_or(network_.knows_witnesses(who)))
             *level |= shared;
-        if (level && (*level & ~machine_.commands.level & levels::with_state_types_later) != 0)
-            *level = (*level ^ levels::with_state_types_later) | levels::with_state_types;
+        if (level) *level = levels::supported_by(*level, machine_.commands.level);
         return level;
     }
     /// Says which member does not know the level that is wanted. A quorum that knows it is not
@@ -242,9 +251,16 @@ private:
                                     "types used so far, so it must be at least ",
                                     levels::text(least)})};
         if (wanted_->force || levels::covers(now.era.level, wanted_->level)) return {};
+        bool const adds_digests =
+            (wanted_->level & ~now.era.level & membership::rule_level<quorum>) != 0;
         auto const check = [&](membership::member const& m) {
             auto const known = level_of(m.who, (wanted_->level & levels::with_zones) |
                                                    (now.era.level & levels::of_library));
+            if (!bad && is_witness(m.who.store) && adds_digests && !reads_rule_digests(m.who))
+                bad = {errc::configuration_invalid,
+                       codecs::concat({"membership change: witness ", m.who.id.value,
+                                       " is not connected, or runs an older release; start it "
+                                       "with this release first"})};
             if (bad || is_witness(m.who.store) || (known && levels::covers(*known, wanted_->level)))
                 return;
             auto const name = codecs::concat({"membership change: node ", m.who.id.value});

@@ -19,6 +19,7 @@
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
+#include <quorate/driver/stored_rules.hpp>
 #include <quorate/driver/type_record.hpp>
 #include <quorate/entropy.hpp>
 #include <quorate/failure.hpp>
@@ -66,6 +67,7 @@ public:
         now.last = id_at(log_.last);
         auto bad = check_configurations();
         if (!bad) bad = types.open(owner);
+        if (!bad) bad = driver::rehearse_rules<driver::rules_of<Policies>>(log_, types);
         if (!bad) bad = check_start(types.has_matched());
         if (!bad && before) bad = check_same_log(*before);
         return bad ? bad : replay(before, now.checksums);
