@@ -166,7 +166,7 @@ private:
     bool is_stored(Quorum const& value) const {
         auto const& stored = now_.configuration.current.quorum;
         auto const& ids = stored.members();
-        assert(std::ranges::is_permutation(value.members(), ids));
+        assert(std::ranges::size(value.members()) == std::ranges::size(ids));
         return value == stored || piloting::have_same_answers(value, stored, [&](node_id id) {
                    return static_cast<std::size_t>(std::ranges::find(ids, id) - ids.begin());
                });

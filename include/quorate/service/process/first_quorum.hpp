@@ -4,9 +4,7 @@
 #define QUORATE_SERVICE_PROCESS_FIRST_QUORUM_HPP
 
 #include <algorithm>
-#include <boost/config.hpp>
 #include <concepts>
-#include <exception>
 #include <functional>
 #include <optional>
 #include <quorate/driver/calls/initiations.hpp>
@@ -17,6 +15,7 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/service/admin/system_text.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/process/without_exception.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -91,22 +90,6 @@ std::optional<Quorum> first_quorum(std::vector<first_member> members,
         std::ranges::transform(members, ids.begin(), &first_member::id);
         return service::majority_of<Quorum>(ids);
     }
-}
-
-/// Returns the result of `call`, or a line about its exception that begins with `subject`.
-template <class Call>
-std::string without_exception([[maybe_unused]] std::string const& subject, Call call) {
-#ifdef BOOST_NO_EXCEPTIONS
-    return call();
-#else
-    try {
-        return call();
-    } catch (std::exception const& e) {
-        return subject + " threw: " + e.what();
-    } catch (...) {
-        return subject + " threw an exception that is not a std::exception";
-    }
-#endif
 }
 
 /// `first_quorum` for the voters of an existing cluster. It does not throw.

@@ -4,8 +4,6 @@
 #define QUORATE_SERVICE_PROCESS_SERVED_RULE_HPP
 
 #include <algorithm>
-#include <cstddef>
-#include <map>
 #include <memory>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
@@ -25,28 +23,16 @@
 /// What a server process does with `serve_options::rule`.
 namespace quorate::inline v1::service {
 
-/// Catches the rule's exceptions, and remembers its values, because each needs up to 2^16 calls and
-/// the autopilot asks at every tick. The result and its copies belong to one thread.
-[[gnu::cold]] inline piloting::rule_function function_of(voting_rule rule,
+/// The result and its copies share the remembered values, so they belong to one thread.
+[[gnu::cold]] inline piloting::rule_function function_of(voting_rule const& rule,
                                                          bool elections_must_meet) {
     if (!rule) return {};
-    using value = piloting::rule_value<threshold_tree>;
-    auto const known = std::make_shared<std::map<std::string, value>>();
-    return [rule = std::move(rule), elections_must_meet,
-            known](std::vector<first_member> const& members) -> value {
-        constexpr std::size_t known_max = 128;
-        std::vector<voter> voters;
-        std::string key;
-        for (first_member const& m : members) {
-            voters.emplace_back(m.id, m.zone);
-            key += codecs::concat({m.id.value, "=", m.zone, ","});
-        }
-        if (auto const at = known->find(key); at != known->end()) return at->second;
+    return [shared = std::make_shared<voting_rule>(rule), elections_must_meet](
+               std::vector<first_member> const& voters) -> piloting::rule_value<threshold_tree> {
         threshold_tree tree;
-        auto const why_not =
-            without_exception("it", [&] { return rule.make(voters, elections_must_meet, tree); });
-        if (known->size() == known_max) known->clear();
-        return (*known)[key] = why_not.empty() ? value{tree} : value{std::nullopt, why_not};
+        auto why_not = shared->make(voters, elections_must_meet, tree);
+        if (why_not.empty()) return {tree};
+        return {std::nullopt, std::move(why_not)};
     };
 }
 

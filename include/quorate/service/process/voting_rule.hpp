@@ -6,10 +6,58 @@
 #include <concepts>
 #include <cstddef>
 #include <functional>
+#include <map>
+#include <quorate/node/start.hpp>
 #include <quorate/quorums/rule_of.hpp>
-#include <span>
+#include <quorate/service/process/without_exception.hpp>
 #include <string>
 #include <utility>
+#include <vector>
+
+namespace quorate::inline v1::service {
+
+/// Converts a rule's functions to trees. It remembers the results, because each needs up to 2^16
+/// calls, and the autopilot asks at every tick. Only a program that names a rule compiles this.
+template <class Commits, class Elects>
+class rule_converter {
+public:
+    rule_converter(Commits commits, Elects elects)
+        : commits_{std::move(commits)}, elects_{std::move(elects)} {}
+
+    /// See `voting_rule::make`.
+    std::string operator()(std::vector<first_member> const& members, bool elections_must_meet,
+                           threshold_tree& out) {
+        std::vector<voter> voters;
+        std::string key = elections_must_meet ? "meet:" : "";
+        for (first_member const& m : members) {
+            voters.emplace_back(m.id, m.zone);
+            key.append(std::to_string(m.id.value)).append("=").append(m.zone).append(",");
+        }
+        if (known_.size() == known_max) known_.clear();
+        auto const [at, is_new] = known_.try_emplace(std::move(key));
+        result& r = at->second;
+        if (is_new)
+            r.why_not = without_exception("it", [&] {
+                return quorums::make_rule(voters, commits_, elects_, elections_must_meet, r.tree)
+                    .text();
+            });
+        out = r.tree;
+        return r.why_not;
+    }
+
+private:
+    struct result {
+        threshold_tree tree;
+        std::string why_not;
+    };
+    static constexpr std::size_t known_max = 128;
+
+    Commits commits_;
+    Elects elects_;
+    std::map<std::string, result> known_;
+};
+
+}  // namespace quorate::inline v1::service
 
 namespace quorate::inline v1 {
 
@@ -28,22 +76,19 @@ public:
     template <class Commits, class Elects = std::nullptr_t>
         requires(!std::same_as<Commits, voting_rule>)
     voting_rule(Commits commits, Elects elects = nullptr)
-        : make_{[commits = std::move(commits), elects = std::move(elects)](
-                    std::span<voter const> voters, bool elections_must_meet, threshold_tree& out) {
-              return quorums::make_rule(voters, commits, elects, elections_must_meet, out).text();
-          }} {}
+        : make_{service::rule_converter<Commits, Elects>{std::move(commits), std::move(elects)}} {}
 
     /// Whether there is a rule.
     explicit operator bool() const { return static_cast<bool>(make_); }
-    /// Sets `out` to the rule's value, or returns why there is none. Exceptions of the functions
-    /// pass through. Precondition: there is a rule.
-    std::string make(std::span<voter const> voters, bool elections_must_meet,
-                     threshold_tree& out) const {
+    /// Sets `out` to the rule's value for these voters, or returns why there is none. Not
+    /// thread-safe. Precondition: there is a rule.
+    std::string make(std::vector<first_member> const& voters, bool elections_must_meet,
+                     threshold_tree& out) {
         return make_(voters, elections_must_meet, out);
     }
 
 private:
-    std::function<std::string(std::span<voter const>, bool, threshold_tree&)> make_;
+    std::function<std::string(std::vector<first_member> const&, bool, threshold_tree&)> make_;
 };
 
 }  // namespace quorate::inline v1
