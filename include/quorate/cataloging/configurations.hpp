@@ -47,10 +47,10 @@ struct configurations {
         out.has_target = c.target.has_value();
         out.joint_quorum = c.joint ? bytes_of(c.target->quorum) : byte_string{};
         out.vacant->clear();
-        for (node_id const id : c.current.quorum.members())
+        for (node_id const id : c.current.voters())
             if (!c.current.find(id)) out.vacant->push_back(id);
-        out.quorum =
-            quorums::is_majority(c.current.quorum) ? byte_string{} : bytes_of(c.current.quorum);
+        bool const is_majority = *c.current.sole_voter || quorums::is_majority(c.current.quorum);
+        out.quorum = is_majority ? byte_string{} : bytes_of(c.current.quorum);
     }
 
     /// The membership that an order asks for; nothing if the quorum type cannot express it.

@@ -121,10 +121,13 @@ inline std::optional<change> admit(situation const& s, autopilot_options const& 
         if (a.role != server_role::applicant || a.since < o.stable_after ||
             a.retry_in != duration{} || !why_not_admitted(s, o, a).empty())
             continue;
-        bool const is_spare = !returns_as_learner(s, a.id);
+        bool const will_vote = completes_pending_system(s, a.id);
+        bool const is_spare = !will_vote && !returns_as_learner(s, a.id);
+        auto const* const role = will_vote  ? " as the last missing voter"
+                                 : is_spare ? " as a spare"
+                                            : " as a learner";
         auto c = begin_change(s, autopilot_action::admit,
-                              codecs::concat({"admit ", name_of(a), " at ", a.address,
-                                              is_spare ? " as a spare" : " as a learner",
+                              codecs::concat({"admit ", name_of(a), " at ", a.address, role,
                                               ", after it has asked for ", time_text(a.since)}));
         c.members.push_back({a.id, a.address, a.store, 0, a.witness, a.zone, is_spare});
         c.relies_on = {a.id};

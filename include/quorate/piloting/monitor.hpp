@@ -61,6 +61,7 @@ public:
         s.listed_voters = seen.listed_voters;
         s.former_voters = seen.former_voters;
         s.rule = seen.rule;
+        s.pending_voters = seen.pending_voters;
         for (server& each : s.servers) {
             each.is_listed = listed.empty() || std::ranges::find(listed, each.id) != listed.end();
             auto const r = retries_.find(each.id);

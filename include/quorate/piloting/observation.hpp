@@ -33,12 +33,21 @@ struct observation {
     voter_set listed_voters{};             ///< see `situation`
     voter_set former_voters{};
     rule_values rule{};
+    std::vector<node_id> pending_voters{};
 };
+
+/// The system of a sole voter, whose seat no other server can take.
+inline any_quorum alone(node_id voter) {
+    return {{voter},
+            [](question, slot_set s) { return s.contains(0); },
+            [](quorums::renamings) { return false; },
+            [] { return true; }};
+}
 
 template <class Quorum>
 std::optional<any_quorum> deciding_voters(membership::configuration<Quorum> const& c) {
-    if (!c.joint &&
-        std::cmp_equal(c.current.held().size(), std::ranges::size(c.current.quorum.members())))
+    auto const seats = std::ranges::size(c.current.quorum.members());
+    if (!c.joint && (*c.current.sole_voter || std::cmp_equal(c.current.held().size(), seats)))
         return std::nullopt;
     auto const held = std::make_shared<membership::owning_deciders<Quorum> const>(c);
     return any_quorum{
@@ -63,17 +72,20 @@ template <class Quorum>
 observation observation_of(membership_report<Quorum> r, driver::autopilot_tick tick,
                            node_status status) {
     auto const& c = r.configuration;
-    observation seen{std::move(tick),
-                     std::move(status),
-                     view_of(c.current.quorum),
-                     std::move(r.members),
-                     r.at,
-                     c.target || !r.committed,
-                     c.current.autopilot_paused,
-                     c.current.lent_votes(),
-                     r.commit,
-                     r.exposed_for.has_value(),
-                     deciding_voters(c)};
+    observation seen{
+        std::move(tick),
+        std::move(status),
+        *c.current.sole_voter ? alone(*c.current.sole_voter) : view_of(c.current.quorum),
+        std::move(r.members),
+        r.at,
+        c.target || !r.committed,
+        c.current.autopilot_paused,
+        c.current.lent_votes(),
+        r.commit,
+        r.exposed_for.has_value(),
+        deciding_voters(c)};
+    if (*c.current.sole_voter)
+        for (node_id const id : c.current.quorum.members()) seen.pending_voters.push_back(id);
     // A store that would not join is no new disk (rule: servers-join-their-own-list).
     for (member_report& m : seen.members)
         for (member_id const who : seen.tick.declining)

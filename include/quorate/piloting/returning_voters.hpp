@@ -46,6 +46,15 @@ inline bool returns_as_learner(situation const& s, node_id id) {
            std::ranges::count(s.listed_voters.voters, id) == 0;
 }
 
+/// Whether this applicant is the last missing voter of a sole voter's pending system. Its admission
+/// then puts that system into effect.
+inline bool completes_pending_system(situation const& s, node_id applicant) {
+    auto const& pending = s.pending_voters;
+    return !pending.empty() && std::ranges::all_of(pending, [&](node_id id) {
+        return id == applicant || s.member(id);
+    });
+}
+
 /// The quorum system that a restored cluster still lacks, or null. Refers to the situation.
 inline voter_set const* owed_voters(situation const& s, autopilot_options const& o) {
     if (s.listed_voters.voters.empty() || s.quorum.seats.size() != 1) return nullptr;

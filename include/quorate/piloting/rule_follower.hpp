@@ -41,7 +41,7 @@ using rule_function = std::function<rule_value<threshold_tree>(std::vector<first
 
 /// How the stored quorum system relates to the program's rule.
 enum class rule_standing : std::uint8_t {
-    no_rule,
+    no_rule,      ///< or the stored system is only pending (`electorate::sole_voter`)
     follows,      ///< it gives the rule's answers for the present voters and zones
     differs,      ///< the rule was edited, or an operator has set the system
     provisional,  ///< it is a majority that nobody has chosen; see `provisional_majority`
@@ -111,7 +111,7 @@ class rule_follower {
 public:
     [[gnu::cold]] rule_follower(rule_function const& rule, membership_report<Quorum> const& now)
         : rule_{rule}, now_{now} {
-        if (!rule) return;
+        if (!rule || *now.configuration.current.sole_voter) return;
         auto const& stored = now.configuration.current.quorum;
         std::vector<node_id> const ids{stored.members().begin(), stored.members().end()};
         bool const is_majority = quorums::is_majority(stored);

@@ -111,6 +111,8 @@ struct situation {
     voter_set listed_voters{};
     voter_set former_voters{};  ///< of the backup
     rule_values rule{};         ///< empty unless the cluster follows its program's rule
+    /// Of the system that takes effect once they are members; see `electorate::sole_voter`.
+    std::vector<node_id> pending_voters{};
 
     /// Null if the ID is no member's.
     server const* member(node_id id) const {

@@ -38,7 +38,7 @@ std::optional<Quorum> decoded_system(std::string const& encoded) {
 
 template <class Quorum>
 voter_set voter_set_of(std::optional<Quorum> const& q) {
-    if (!q) return {};
+    if (!q || !id_list::make(q->members())) return {};
     writer out;
     quorums::encode_quorum(out, *q);
     auto const& voters = q->members();

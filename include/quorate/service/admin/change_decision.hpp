@@ -26,8 +26,8 @@ namespace quorate::inline v1::service {
 
 template <class Quorum>
 std::string decider_text(membership::configuration<Quorum> const& c) {
-    auto const now = membership::rule_text(c.current.quorum);
-    return c.joint ? now + " and " + membership::rule_text(c.target->quorum) : now;
+    auto const now = membership::rule_text(c.current);
+    return c.joint ? now + " and " + membership::rule_text(*c.target) : now;
 }
 
 /// The voters that are down, if the step has no quorum without them; otherwise empty. A new member

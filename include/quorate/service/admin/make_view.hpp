@@ -70,17 +70,23 @@ inline autopilot_status view_of(autopilot_status a, bool is_paused) {
     return a;
 }
 
+/// `held` are the seats that are not vacant.
+template <class Quorum>
+system_view system_view_of(Quorum const& q, slot_set held) {
+    return {system_text(q),
+            {q.members().begin(), q.members().end()},
+            quorums::gates_of(q, question::commits),
+            quorums::gates_of(q, question::elects),
+            slot_set::first(std::ranges::size(q.members())) - held};
+}
+
 template <class Quorum>
 quorum_view view_of(membership::configuration<Quorum> const& c) {
     auto const r = std::make_shared<membership::owning_deciders<Quorum> const>(c);
     quorum_view v;
     auto const add = [&](membership::electorate<Quorum> const& e) {
-        auto const& q = e.quorum;
-        v.systems.push_back({system_text(q),
-                             {q.members().begin(), q.members().end()},
-                             quorums::gates_of(q, question::commits),
-                             quorums::gates_of(q, question::elects),
-                             slot_set::first(std::ranges::size(q.members())) - e.held()});
+        v.systems.push_back(*e.sole_voter ? system_view_of(majority::of(e.voters()), slot_set{1})
+                                          : system_view_of(e.quorum, e.held()));
     };
     add(c.current);
     if (c.joint) add(*c.target);
@@ -96,7 +102,11 @@ cluster_view view_of(membership_report<Quorum> const& r, node_status const& stat
     cluster_view v{status.id, status.leader, r.leads, r.at, r.committed, r.commit};
     v.quorum = service::view_of(r.configuration);
     v.system = v.quorum.systems.front().text;
-    v.lease = quorums::lease_of(r.configuration.current.quorum);
+    auto const& current = r.configuration.current;
+    if (!*current.sole_voter) v.lease = quorums::lease_of(current.quorum);
+    else if (!r.configuration.target)
+        v.system_warning = sole_voter_text(*current.sole_voter, current.quorum,
+                                           [&](node_id id) { return current.find(id); });
     if (r.configuration.target) v.change = membership::to_text(r.configuration);
     v.level = r.level;
     v.level_possible = r.level_possible;

@@ -49,7 +49,7 @@ public:
           hints_{std::move(hints)},
           program_{std::move(program)},
           wanted_{now.wanted()},
-          is_adjustable_{follower_.applies() || is_majority(wanted_.quorum)} {}
+          is_adjustable_{follower_.applies() || (!sole_voter() && is_majority(wanted_.quorum))} {}
     membership_edit(membership_edit const&) = delete;
     membership_edit& operator=(membership_edit const&) = delete;
 
@@ -117,6 +117,7 @@ private:
         if (witness && r.priority.value_or(0) != 0) return has_no_priority(r.id);
         wanted_.members.push_back({r.id, r.address, {}, r.priority.value_or(0), witness});
         if (r.spare) wanted_.members.back().spare = true;
+        if (sole_voter()) return after_adding_to_sole_voter(r);
         if (r.learner || r.spare) return "";
         if (follower_.applies() && !learn_zone(r)) return "";
         if (votes(r.id)) return follow_rule_if_moved(r.id);
@@ -125,6 +126,18 @@ private:
                 " is a learner; to make it a voter, set a quorum system that includes it, with the "
                 "command " +
                 system_commands();
+        return "";
+    }
+    /// The last missing voter of the pending system puts that system into effect.
+    [[gnu::cold]] std::string after_adding_to_sole_voter(cluster_request const& r) {
+        auto const is_member = [&](node_id id) { return find(id) != nullptr; };
+        auto const& pending = wanted_.quorum.members();
+        if (std::ranges::empty(pending) || !std::ranges::all_of(pending, is_member))
+            note_ = sole_voter_text(sole_voter(), wanted_.quorum, is_member);
+        else if (r.learner || r.spare)
+            return name(r.id) + " is the last missing voter of the pending system " +
+                   system_text(wanted_.quorum) + ", so it would vote; add it without " +
+                   (r.spare ? "'spare'" : "'learner'") + ", or with another ID";
         return "";
     }
     std::string remove(cluster_request const& r) {
@@ -263,6 +276,8 @@ private:
     [[gnu::cold]] std::string adopt_rule(cluster_request const& r) {
         if (!program_.rule && !program_.first_quorum)
             return "this program names no quorum rule: set a system with the command 'system'";
+        if (sole_voter() && r.voters.empty())
+            return name(sole_voter()) + " votes alone: name the new voters, as in 'rule 1 2 3'";
         auto const ids = r.voters.empty() ? voters() : r.voters;
         for (auto id : ids)
             if (!find(id)) return name(id) + " is not a member: add it as a learner first";
@@ -309,7 +324,7 @@ private:
                    name(r.id);
         bool const is_spread = r.hosted_group && has_spread_priorities(r.hosted_group);
         if (votes(r.id)) {
-            auto moved = with_seat_moved(wanted_.quorum, r.id, r.to);
+            auto moved = sole_voter() ? std::nullopt : with_seat_moved(wanted_.quorum, r.id, r.to);
             if (!moved) return needs_system(r.id);
             wanted_.quorum = std::move(*moved);
         }
@@ -369,15 +384,10 @@ private:
 
     // --- voters
 
-    bool votes(node_id id) const {
-        auto const& voters = now_.configuration.current.quorum.members();
-        return std::find(voters.begin(), voters.end(), id) != voters.end();
-    }
+    bool votes(node_id id) const { return std::ranges::count(voters(), id) != 0; }
+    node_id sole_voter() const { return *now_.configuration.current.sole_voter; }
     bool is_spare(node_id id) const { return now_.configuration.current.placement_of(id).spare; }
-    std::vector<node_id> voters() const {
-        auto const& all = now_.configuration.current.quorum.members();
-        return {all.begin(), all.end()};
-    }
+    std::vector<node_id> voters() const { return now_.configuration.current.voters(); }
     std::string with_voter(node_id id) {
         auto all = voters();
         all.push_back(id);
@@ -492,6 +502,10 @@ private:
                (wants_witness ? "witness" : "server") + " with an empty directory";
     }
     std::string needs_system(node_id id) const {
+        auto const& current = now_.configuration.current;
+        if (sole_voter())
+            return sole_voter_text(sole_voter(), current.quorum,
+                                   [&](node_id each) { return current.find(each); });
         return "the quorum system " + system_text(now_.configuration.current.quorum) +
                " cannot be adjusted automatically: first use the command " + system_commands() +
                " to set a new one " + (votes(id) ? "without " : "with ") + name(id);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <optional>
+#include <quorate/membership/configuration_text.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/from_tree.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
@@ -15,6 +16,9 @@
 #include <string>
 #include <string_view>
 #include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// Converts between a node's quorum type and the text form of doc/quorums.md, in which operators
 /// read and write quorum systems.
@@ -47,6 +51,20 @@ std::string system_text(Quorum const& q) {
     return (is_plain ? "majority" : kind_of(q)) + " of (" + ids + ")";
 }
 
+/// What a cluster with a sole voter waits for, if `is_member(node_id)` says who is a member.
+template <class Quorum, class IsMember>
+[[gnu::cold]] std::string sole_voter_text(node_id voter, Quorum const& pending,
+                                          IsMember is_member) {
+    auto const head = "node " + std::to_string(voter.value) + " votes alone until ";
+    if (!id_list::make(pending.members()))
+        return head + "a quorum system is set: add servers, and run `quoratectl rule ID...`";
+    std::vector<node_id> missing;
+    for (node_id const id : pending.members())
+        if (!is_member(id)) missing.push_back(id);
+    return head + "nodes " + membership::ids_text(missing) + " are members, and then " +
+           system_text(pending) + " decides; to choose other voters, run `quoratectl rule ID...`";
+}
+
 /// Replaces `system` by the one in the text. Returns what is wrong, or an empty string.
 template <class Quorum>
 std::string read_system(std::string_view text, Quorum& system, admin_hints const& hints = {}) {
@@ -74,5 +92,7 @@ std::optional<Quorum> with_seat_moved(Quorum system, node_id from, node_id to) {
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -4,6 +4,7 @@
 #include <quorate/quorums/tie_break.hpp>
 #include <quorate/quorums/weighted.hpp>
 #include <quorate/service/process/first_quorum.hpp>
+#include <stdexcept>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(service_process_first_quorum)
@@ -28,6 +29,17 @@ BOOST_AUTO_TEST_CASE(spares_are_left_out_also_of_the_choice_of_a_program) {
                "majority of (1,3)");
     auto const of_all = [](auto const& members) { return quorate::weighted::of(members); };
     BOOST_TEST(first_quorum<quorate::weighted>(all, of_all).value().members().size() == 2U);
+}
+
+BOOST_AUTO_TEST_CASE(a_restore_ignores_a_choice_that_is_not_for_its_one_member) {
+    using quorate::weighted;
+    quorate::first_member const only{{2}, "b:1"};
+    auto const of_two = [](auto const&) { return weighted::of({{1, 1}, {2, 1}}); };
+    auto const throws = [](auto const&) -> weighted { throw std::runtime_error{"three only"}; };
+    BOOST_TEST(system_text(quorum_of_one<weighted>(only, of_two, false)) == "majority of (2)");
+    BOOST_TEST(system_text(quorum_of_one<weighted>(only, throws, false)) == "majority of (2)");
+    BOOST_TEST(chosen_quorum<weighted>({only}, throws).why_not ==
+               "the program's first_quorum threw: three only");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
