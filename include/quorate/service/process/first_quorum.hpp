@@ -34,11 +34,12 @@ inline constexpr char const* no_first_quorum =
     "choose their quorum system in serve_options::first_quorum";
 
 /// What to do with the other servers after a restore or a recovery.
-inline std::string further_nodes_text(process_options const& o, program_names const& names) {
+inline std::string further_nodes_text(process_options const& o, program_names const& names,
+                                      bool has_rule = false) {
     if (o.starts_automatically())
         return "Start each further server with its usual command and an empty directory. The "
                "autopilot admits it\nas a spare, and " +
-               names.tool + " system gives it a vote.\n";
+               names.tool + (has_rule ? " promote" : " system") + " gives it a vote.\n";
     return "Start each further node with " + names.program + " --join, and add it with " +
            names.tool + " add.\n";
 }
