@@ -44,7 +44,7 @@ std::vector<voter> voters(std::size_t count, std::size_t per_zone = 32) {
 
 /// The message of the exception, or the text of the tree.
 template <class Terms = sequential_terms, class... Functions>
-std::string outcome(std::vector<voter> const& members, Functions... functions) {
+std::string outcome(std::vector<voter> const& members, Functions const&... functions) {
     try {
         return rule_of<Terms>(members, function{functions}...).text();
     } catch (std::invalid_argument const& e) {
