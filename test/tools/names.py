@@ -24,7 +24,7 @@ FORWARD_DECLARATIONS = [*headers_matching("fwd.hpp"), *headers_matching("quorums
 [DECLARES_HOSTS] = headers_matching("service/admin/make_host_handle.hpp")
 # A header as a program includes it, also in prose. A path from the root of the repository, such as
 # a link to the source, tells nobody to include the file.
-INCLUDE_PATH = r"(?<![\w/])quorate/[\w/]+\.hpp"
+INCLUDE_PATH = r"(?<![\w/])quorate/(?!example/)[\w/]+\.hpp"
 PUBLIC = re.compile(r"quorate::(\w+)")
 
 # At namespace scope, clang-format starts a statement in the first column and indents the rest. Only
