@@ -76,6 +76,7 @@ public:
         o.store.directory = path(id);
         o.core.heartbeat_interval = 20ms;
         o.core.election_timeout = 300ms;
+        o.core.message_entries_max = 1;  // so each configuration is a new member's newest once
         o.transport.listen = address(id);
         return o;
     }
