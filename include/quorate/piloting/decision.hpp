@@ -49,8 +49,6 @@ inline std::optional<change> readmit(situation const& s, autopilot_options const
         codecs::concat({"readmit ", name_of(*found), ", which has answered with another disk for ",
                         time_text(found->since)}));
     c.member(found->id).store = found->other_store;
-    // `store_zones` applies the rule if the new disk announces another zone.
-    if (s.rule) c.member(found->id).zone = found->zone;
     c.relies_on = {found->id};
     return c;
 }
@@ -94,9 +92,9 @@ inline std::optional<change> move_seats(situation const& s, autopilot_options co
     return c;
 }
 
-/// The zones are stored even if the rule has no value for them, so that the servers report that.
+/// The quorum system stays, because a mistyped zone could weaken a rule. The servers then report
+/// that the system differs from the rule.
 inline std::optional<change> store_zones(situation const& s) {
-    auto after = s;
     auto c = begin_change(s, autopilot_action::store_zones, "");
     for (server const& m : s.servers) {
         bool const differs = !m.announced_zone.empty() && m.announced_zone != m.zone;
@@ -105,14 +103,8 @@ inline std::optional<change> store_zones(situation const& s) {
                                     " is in zone ", m.announced_zone, ", as it announces"});
         c.member(m.id).zone = m.announced_zone;
         c.relies_on.push_back(m.id);
-        after.servers[static_cast<std::size_t>(&m - s.servers.data())].zone = m.announced_zone;
     }
     if (c.reason.empty()) return std::nullopt;
-    if (auto ruled = s.rule ? ruled_seating_of(s, seating_of(after)) : std::nullopt;
-        ruled && !ruled->is_renaming) {
-        c.system = std::move(ruled->encoded);
-        c.reason += ", and apply the program's rule";
-    }
     return c;
 }
 

@@ -60,12 +60,10 @@ BOOST_AUTO_TEST_CASE(a_lent_vote_returns_by_the_rule) {
     BOOST_TEST(next_system(s) == three);
 }
 
-BOOST_AUTO_TEST_CASE(a_voter_that_moves_to_another_zone_changes_the_system) {
+BOOST_AUTO_TEST_CASE(a_voter_that_moves_to_another_zone_leaves_the_system_to_the_operator) {
     auto moved = voter(3, "c");
     moved.announced_zone = "a";
-    BOOST_TEST(next_system(ruled(2, three, {voter(1, "a"), voter(2, "b"), moved})) ==
-               "2 of (2, 1 of (1, 3))");
-    BOOST_TEST(next_system(ruled(3, three, {voter(1, "a"), voter(2, "b"), moved})) == "");
+    BOOST_TEST(next_system(ruled(2, three, {voter(1, "a"), voter(2, "b"), moved})) == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -136,7 +136,8 @@ template <class Quorum>
                         system_text(*value) +
                         "; once all servers run this program, adopt it with `quoratectl rule`"
                   : "the quorum system is not the rule's, and " + why_not +
-                        "; name other voters with `quoratectl rule ID...`";
+                        "; correct the rule or the zones, or name other voters with `quoratectl "
+                        "rule ID...`";
         return;
     }
     // One voter has only one system. A change would also keep the autopilot from returning the
@@ -145,10 +146,8 @@ template <class Quorum>
     if (v.is_rule_due)
         v.system_warning = "a majority decides until the leader has adopted the program's rule";
     else if (!value)
-        v.system_warning =
-            "a majority decides until the voters allow the rule: add servers, or store their "
-            "zones; " +
-            why_not;
+        v.system_warning = "a majority decides until the voters allow the rule, because " +
+                           why_not + "; correct the rule, add servers, or store their zones";
 }
 
 }  // namespace quorate::inline v1::service
