@@ -34,6 +34,7 @@ template <class Quorum>
 struct rule_value {
     std::optional<Quorum> system{};
     std::string why_not{};
+    bool uses_zones = true;  ///< false if no zones could change this result
 };
 
 /// Applies a rule to voters whose IDs ascend. It does not throw. Empty if a program has no rule.
@@ -94,15 +95,17 @@ template <class Quorum>
             {slot == 0 ? "" : ", ", m.id.value, m.zone.empty() ? "" : " in ", m.zone});
         if (!m.witness && slot < quorum_members_max) with_data.insert(slot);
     }
-    auto [tree, why] = rule(ascending);
+    auto [tree, why, uses_zones] = rule(ascending);
     // (rule: data-decides-alone)
     if (tree && !(tree->commits(with_data) && tree->elects(with_data)))
         why = "the voters that are not witnesses must be able to commit and elect alone";
     else if (auto system = tree ? quorums::from_tree(*tree, now) : std::nullopt)
-        return {std::move(system)};
+        return {std::move(system), {}, uses_zones};
     else if (tree) why = "the program's quorum type cannot express " + tree->text();
-    return {std::nullopt, codecs::concat({"the program's rule has no safe value for the voters {",
-                                          names, "}: ", why})};
+    return {std::nullopt,
+            codecs::concat(
+                {"the program's rule has no safe value for the voters {", names, "}: ", why}),
+            uses_zones};
 }
 
 /// Compares the stored system of one report with a program's rule. Refers to both arguments.

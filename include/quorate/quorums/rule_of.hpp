@@ -58,6 +58,8 @@ struct rule_error {
     node_id node{};
     zone_name zone{};
     law_report laws{};
+    /// Whether the rule has asked about zones. If not, other zones give the same result.
+    bool uses_zones = false;
 
     constexpr explicit operator bool() const { return fault != rule_fault::none; }
 
@@ -185,8 +187,12 @@ constexpr rule_error make_rule(std::span<voter const> voters, Commits commits, E
         return make_tree(*list, writes, elections, out);
     };
     truth_table const writes{list->size(), [&](slot_set set) { return system.commits(set); }};
-    if constexpr (std::is_null_pointer_v<Elects>) return convert(writes, writes);
-    else return convert(writes, {list->size(), [&](slot_set set) { return system.elects(set); }});
+    auto result = [&] {
+        if constexpr (std::is_null_pointer_v<Elects>) return convert(writes, writes);
+        else return convert(writes, {list->size(), [&](slot_set s) { return system.elects(s); }});
+    }();
+    result.uses_zones = known.was_asked_for_zones;
+    return result;
 }
 
 /// The zone of an element of a list of members, or an empty view.

@@ -95,6 +95,7 @@ struct voter_table {
     std::size_t zone_count = 0;
     std::optional<node_id> unknown_id;
     std::optional<zone_name> unknown_zone;
+    bool was_asked_for_zones = false;
 };
 
 }  // namespace quorate::inline v1::quorums
@@ -136,7 +137,7 @@ public:
     constexpr int count() const { return set_.size(); }
     /// The number of voters in this zone that are in the set.
     constexpr int in_zone(std::string_view name) const {
-        auto const at = voters_->find_zone(name);
+        auto const at = with_zones().find_zone(name);
         if (at == voters_->zone_count)
             voters_->unknown_zone = std::optional{quorums::zone_name{name}};
         return (set_ & voters_->zones[at].members).size();
@@ -144,7 +145,7 @@ public:
     /// The number of zones with a voter in the set. A voter without a zone counts for no zone.
     constexpr int zones() const {
         int found = 0;
-        for (std::size_t at = 0; at < voters_->zone_count; ++at)
+        for (std::size_t at = 0, end = with_zones().zone_count; at < end; ++at)
             found += int{!(set_ & voters_->zones[at].members).empty()};
         return found;
     }
@@ -158,12 +159,17 @@ public:
     constexpr int total() const { return static_cast<int>(voters_->size); }
     /// The number of all voters in this zone, which may be 0.
     constexpr int total_in_zone(std::string_view name) const {
-        return voters_->zones[voters_->find_zone(name)].members.size();
+        return voters_->zones[with_zones().find_zone(name)].members.size();
     }
     /// The number of zones that have a voter.
-    constexpr int total_zones() const { return static_cast<int>(voters_->zone_count); }
+    constexpr int total_zones() const { return static_cast<int>(with_zones().zone_count); }
 
 private:
+    constexpr quorums::voter_table const& with_zones() const {
+        voters_->was_asked_for_zones = true;
+        return *voters_;
+    }
+
     quorums::voter_table* voters_;
     slot_set set_;
 };

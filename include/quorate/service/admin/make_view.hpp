@@ -129,7 +129,8 @@ template <class Quorum>
     if (standing == no_rule) return;
     v.rule = standing == follows ? "follows" : standing == differs ? "differs" : "provisional";
     if (standing == follows) return;
-    auto const& [value, why_not] = follower.present();
+    auto const& value = follower.present().system;
+    auto const& why_not = follower.present().why_not;
     if (standing == differs) {
         v.system_warning =
             value ? "the quorum system differs from the program's rule, which gives " +

@@ -101,7 +101,17 @@ public:
 
 private:
     std::string choose_first_system(process_options const& o) {
-        if (first_ || !rule_.rule || o.mode != start_mode::bootstrap) return "";
+        if (!rule_.rule || o.mode != start_mode::bootstrap) return "";
+        if (first_) {
+            // A majority that the program has chosen must not have the form of a provisional one.
+            first_ = [choice = first_](std::vector<first_member> const& members) {
+                auto const q = choice(members);
+                if (!quorums::is_majority(q)) return q;
+                return service::majority_of<quorum>({q.members().begin(), q.members().end()}, q)
+                    .value_or(q);
+            };
+            return "";
+        }
         auto value = service::first_system_by<quorum>(rule_.rule, o);
         if (!value.system) return value.why_not;
         first_ = [system = *value.system](std::vector<first_member> const&) { return system; };

@@ -29,34 +29,29 @@ namespace quorate::inline v1::service {
     if (!rule) return {};
     return [shared = std::make_shared<voting_rule>(rule), elections_must_meet](
                std::vector<first_member> const& voters) -> piloting::rule_value<threshold_tree> {
-        threshold_tree tree;
-        auto why_not = shared->make(voters, elections_must_meet, tree);
-        if (why_not.empty()) return {tree};
-        return {std::nullopt, std::move(why_not)};
+        auto [tree, why_not, uses_zones] = shared->make(voters, elections_must_meet);
+        return {why_not.empty() ? std::optional{tree} : std::nullopt, std::move(why_not),
+                uses_zones};
     };
 }
 
 /// The quorum system for the list of `--bootstrap` or `--found`, or why the server must not start.
 ///
-/// The zones are not known before the servers have met. If they may matter, the cluster begins with
-/// a provisional majority, which its leader replaces. So does one server, since it can only grow,
-/// and so does `--found`, whose list must not keep a server with data from starting.
+/// The zones are not known before the servers have met. If the rule asks about them, the cluster
+/// begins with a provisional majority, which its leader replaces. Without a value, so does one
+/// server, since it can only grow, and so does `--found`, whose list must not keep a server with
+/// data from starting. All servers that start get the same result, whatever their own zones are.
 template <class Quorum>
 [[gnu::cold]] piloting::rule_value<Quorum> first_system_by(piloting::rule_function const& rule,
                                                            process_options const& o) {
     auto voters = o.members;
     std::erase_if(voters, [](first_member const& m) { return m.spare; });
     auto value = piloting::apply_rule<Quorum>(rule, voters);
-    if (!value.system && o.zone.empty() && !o.may_have_data && 1 < voters.size())
+    if (value.system && !value.uses_zones) return value;
+    bool const may_get_zones = value.uses_zones && !o.zone.empty();
+    if (!value.system && !may_get_zones && !o.may_have_data && 1 < voters.size())
         return {std::nullopt, "--bootstrap: " + value.why_not +
-                                  "; if the rule needs zones, give --zone to every server"};
-    auto const stays_the_same = [&](bool in_one_zone) {
-        for (first_member& m : voters)
-            m.zone = in_one_zone || m.id == o.id ? o.zone : codecs::concat({o.zone, m.id.value});
-        return piloting::apply_rule<Quorum>(rule, voters).system == value.system;
-    };
-    if (value.system && (o.zone.empty() || (stays_the_same(true) && stays_the_same(false))))
-        return value;
+                                  (value.uses_zones ? "; give --zone to every server" : "")};
     std::vector<node_id> ids(voters.size());
     std::ranges::transform(voters, ids.begin(), &first_member::id);
     return {piloting::provisional_majority<Quorum>(ids), no_first_quorum};

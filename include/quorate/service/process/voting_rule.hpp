@@ -16,6 +16,13 @@
 
 namespace quorate::inline v1::service {
 
+/// What a rule gives for some voters.
+struct converted_rule {
+    threshold_tree tree{};
+    std::string why_not{};   ///< empty if `tree` is set
+    bool uses_zones = true;  ///< false if no zones could change this result
+};
+
 /// Converts a rule's functions to trees. It remembers the results, because each needs up to 2^16
 /// calls, and the autopilot asks at every tick. Only a program that names a rule compiles this.
 template <class Commits, class Elects>
@@ -25,8 +32,7 @@ public:
         : commits_{std::move(commits)}, elects_{std::move(elects)} {}
 
     /// See `voting_rule::make`.
-    std::string operator()(std::vector<first_member> const& members, bool elections_must_meet,
-                           threshold_tree& out) {
+    converted_rule operator()(std::vector<first_member> const& members, bool elections_must_meet) {
         std::vector<voter> voters;
         std::string key = elections_must_meet ? "meet:" : "";
         for (first_member const& m : members) {
@@ -35,26 +41,23 @@ public:
         }
         if (known_.size() == known_max) known_.clear();
         auto const [at, is_new] = known_.try_emplace(std::move(key));
-        result& r = at->second;
+        converted_rule& r = at->second;
         if (is_new)
             r.why_not = without_exception("it", [&] {
-                return quorums::make_rule(voters, commits_, elects_, elections_must_meet, r.tree)
-                    .text();
+                auto const error =
+                    quorums::make_rule(voters, commits_, elects_, elections_must_meet, r.tree);
+                r.uses_zones = error.uses_zones;
+                return error.text();
             });
-        out = r.tree;
-        return r.why_not;
+        return r;
     }
 
 private:
-    struct result {
-        threshold_tree tree;
-        std::string why_not;
-    };
     static constexpr std::size_t known_max = 128;
 
     Commits commits_;
     Elects elects_;
-    std::map<std::string, result> known_;
+    std::map<std::string, converted_rule> known_;
 };
 
 }  // namespace quorate::inline v1::service
@@ -80,15 +83,15 @@ public:
 
     /// Whether there is a rule.
     explicit operator bool() const { return static_cast<bool>(make_); }
-    /// Sets `out` to the rule's value for these voters, or returns why there is none. Not
-    /// thread-safe. Precondition: there is a rule.
-    std::string make(std::vector<first_member> const& voters, bool elections_must_meet,
-                     threshold_tree& out) {
-        return make_(voters, elections_must_meet, out);
+    /// The rule's value for these voters, or why there is none. Not thread-safe.
+    /// Precondition: there is a rule.
+    service::converted_rule make(std::vector<first_member> const& voters,
+                                 bool elections_must_meet) {
+        return make_(voters, elections_must_meet);
     }
 
 private:
-    std::function<std::string(std::vector<first_member> const&, bool, threshold_tree&)> make_;
+    std::function<service::converted_rule(std::vector<first_member> const&, bool)> make_;
 };
 
 }  // namespace quorate::inline v1

@@ -165,6 +165,14 @@ BOOST_AUTO_TEST_CASE(a_first_system_is_provisional_only_if_it_cannot_be_known) {
     BOOST_TEST((first([](votes v) {
                     return by_majority(v) && v.zones() == v.total_zones();
                 }).system == waiting));
+    // Without zones, in one zone and in three, these are plain majorities.
+    BOOST_TEST((first([](votes v) {
+                    return by_majority(v) && (v.total_zones() != 2 || v.zones() == 2);
+                }).system == waiting));
+    BOOST_TEST((first([](votes v) {
+                    return by_majority(v) && (v.total_in_zone("w") == 0 || v.in_zone("w") != 0);
+                }).system == waiting));
+    BOOST_TEST(has(first([](votes v) { return v.has(11); }).why_not, "node 11"));
     BOOST_TEST((first(by_majority).system == quorum{majority::of(1, 2, 3)}));
 }
 
