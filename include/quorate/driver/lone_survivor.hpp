@@ -19,6 +19,7 @@
 #include <quorate/node/lost_quorum_report.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/is_shipped.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/term_policy.hpp>
@@ -83,13 +84,14 @@ std::string problem_of(Quorum const& q) {
     return membership::check_round_trip<Terms>(q);
 }
 
-/// Says why a node must not start a cluster with this quorum system; empty if it may. Unless the
-/// type can hold a majority, a system with no member or several means that it has no value with
-/// one.
+/// Says why a node must not start a cluster with this quorum system; empty if it may. A type that
+/// lacks a value with one member is given as its default value, or as any other value if it is the
+/// program's own.
 template <class Terms, class Quorum>
 std::string refuse_alone(Quorum const& alone, node_id id) {
     auto const count = std::ranges::size(alone.members());
-    if (count != 1 && !std::constructible_from<Quorum, majority>) return "";
+    bool const is_placeholder = quorums::is_shipped<Quorum> ? count == 0 : count != 1;
+    if (is_placeholder && !std::constructible_from<Quorum, majority>) return "";
     if (count != 1 || *alone.members().begin() != id)
         return codecs::concat({"give a quorum system whose only member is node ", id.value});
     return problem_of<Terms>(alone);

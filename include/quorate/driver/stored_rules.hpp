@@ -3,6 +3,8 @@
 #ifndef QUORATE_DRIVER_STORED_RULES_HPP
 #define QUORATE_DRIVER_STORED_RULES_HPP
 
+#include <algorithm>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/affiliation.hpp>
 #include <quorate/driver/rule_guard.hpp>
@@ -67,8 +69,12 @@ template <class Rules, class Types>
         if constexpr (has_rule_file<Rules, Types>)
             for_each_unrecorded<Rules>(*c, [&](auto const& system, auto const& now) {
                 for (auto const& row : types.rules().rows)
-                    if (!bad && row.text == now.text && row.fingerprint != now.fingerprint)
+                    if (!bad && row.text == now.text && row.fingerprint != now.fingerprint) {
                         bad = membership::edited_rule(kind_of(system));
+                        bad.text += codecs::concat(
+                            {". Only if the other members run this very rule, delete ",
+                             types.rules().file.path()});
+                    }
             });
     }
     return bad;
@@ -87,13 +93,19 @@ template <class Rules, class Types, class Raft>
 bool must_record_rules([[maybe_unused]] Types& types, [[maybe_unused]] Raft const& raft) {
     if constexpr (has_rule_file<Rules, Types>) {
         auto& rules = types.rules();
-        if (rules.configuration == raft.configuration_id()) return rules.is_due;
+        // Peers with other answers refuse a node, which must then not record its own.
+        if (rules.configuration == raft.configuration_id() || !raft.leader()) return rules.is_due;
         rules.configuration = raft.configuration_id();
         auto const* const c = raft.configuration();
         if (!c || !may_decide_by(*c, raft.self()) || !rules.file.is_used()) return rules.is_due;
         std::vector<recorded_types::alternative> rows;
-        for_each_unrecorded<Rules>(*c,
-                                   [&](auto const&, auto row) { rows.push_back(std::move(row)); });
+        auto const add = [&](auto const&, auto row) {
+            if (std::ranges::count(rows, row) == 0) rows.push_back(std::move(row));
+        };
+        for_each_unrecorded<Rules>(*c, add);
+        // A crash or another leader can still take the newest configuration back.
+        if (auto const* const before = raft.state().log.configuration_before())
+            for_each_unrecorded<Rules>(before->value, add);
         rules.is_due = rules.is_due || rows != rules.rows;
         rules.rows = std::move(rows);
         return rules.is_due;

@@ -124,13 +124,13 @@ void record_rule(configuration<Quorum>& c) {
     if ((c.era.level & rule_level<Quorum>) != 0) record_rule<Terms>(c.current);
 }
 
-/// The error of a program whose code for this kind of system answers differently than recorded.
+/// The error for two builds whose code for this kind of system answers differently.
 [[gnu::cold]] inline failure edited_rule(std::string_view kind) {
     return {errc::wrong_quorum,
             codecs::concat(
                 {"the rule of the quorum type \"", kind,
-                 "\" has been edited: this program answers differently than the one that the "
-                 "cluster has run, which could lose acknowledged writes; run the unedited program. "
+                 "\" has been edited, which could lose acknowledged writes; run the unedited "
+                 "program on every node. "
                  "To change the rule, keep the old type, give the new rule another name, set the "
                  "policy to one_of<Old, New>, and then change the membership to the new value "
                  "(doc/quorums.md)"})};

@@ -57,12 +57,16 @@ template <class Quorum, class IsMember>
                                           IsMember is_member) {
     auto const head = "node " + std::to_string(voter.value) + " votes alone until ";
     if (!id_list::make(pending.members()))
-        return head + "a quorum system is set: add servers, and run `quoratectl rule ID...`";
+        return head +
+               "a quorum system is set: add servers, and run `quoratectl system`, or `quoratectl "
+               "rule ID...` if the program has a first_quorum";
     std::vector<node_id> missing;
     for (node_id const id : pending.members())
         if (!is_member(id)) missing.push_back(id);
     return head + "nodes " + membership::ids_text(missing) + " are members, and then " +
-           system_text(pending) + " decides; to choose other voters, run `quoratectl rule ID...`";
+           system_text(pending) +
+           " decides; to choose other voters, run `quoratectl system`, or `quoratectl rule ID...` "
+           "if the program has a first_quorum";
 }
 
 /// Replaces `system` by the one in the text. Returns what is wrong, or an empty string.
