@@ -172,12 +172,12 @@ template <term_policy Terms, class Quorum>
             if (now.digest != 0 && !e->decides())
                 now.problem = "the voters that are members do not form a quorum";
             if (now.problem.empty()) continue;
+            auto const* const remedy =
+                "; if its rule has been edited, run the unedited program; otherwise correct the "
+                "type, and recover the cluster or restore a backup (doc/quorums.md)";
             return {errc::wrong_quorum,
                     codecs::concat({"the stored quorum system \"", kind_of(e->quorum),
-                                    "\" is unsafe in this program: ", now.problem,
-                                    "; if its rule has been edited, run the unedited program; "
-                                    "otherwise correct the type, and recover the cluster or "
-                                    "restore a backup (doc/quorums.md)"})};
+                                    "\" is unsafe in this program: ", now.problem, remedy})};
         }
     return {};
 }

@@ -49,7 +49,7 @@ using rule_lookup = std::function<rule_values(membership_report<Quorum> const&)>
 
 template <class Policies>
 node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
-                  rule_lookup<quorum_of<Policies>> follow = {}) {
+                  rule_lookup<quorum_of<Policies>> const& follow = {}) {
     using engine_type = driver::engine<Policies>;
     using quorum = typename engine_type::quorum;
     namespace requests = driver::requests;

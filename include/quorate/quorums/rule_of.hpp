@@ -161,7 +161,7 @@ constexpr rule_error make_tree(id_list const& list, truth_table const& commits,
 /// `elections_must_meet` is that constant of the term policy. Exceptions of the functions pass
 /// through.
 template <class Commits, class Elects>
-constexpr rule_error make_rule(std::span<voter const> voters, Commits commits, Elects elects,
+constexpr rule_error make_rule(std::span<rule_voter const> voters, Commits commits, Elects elects,
                                bool elections_must_meet, threshold_tree& out) {
     static_assert(
         rule_function<Commits> && (std::is_null_pointer_v<Elects> || rule_function<Elects>),
@@ -243,12 +243,12 @@ namespace quorate::inline v1 {
 /// for that gets a named error, but a very slow function may reach the limit itself. In both cases,
 /// declare the result `const` instead of `constexpr`.
 template <term_policy Terms = sequential_terms,
-          quorums::member_list Members = std::initializer_list<voter>, class Commits,
+          quorums::member_list Members = std::initializer_list<rule_voter>, class Commits,
           class Elects = std::nullptr_t>
 constexpr threshold_tree rule_of(Members const& members, Commits commits, Elects elects = nullptr) {
     static_assert(!quorums::yields_temporary_zones<Members>,
                   "rule_of: this range makes temporary members; copy them into a vector first");
-    voter voters[quorums::rule_voters_max + 1];  // one more shows that there are too many
+    rule_voter voters[quorums::rule_voters_max + 1];  // one more shows that there are too many
     std::size_t count = 0;
     for (auto const& member : members)
         if (!quorums::is_spare(member) && count <= quorums::rule_voters_max)

@@ -19,13 +19,13 @@ namespace quorate::inline v1 {
 
 /// A voter and its zone, as in `rule_of({{1, "east"}, {2, "west"}, {3, "west"}}, ...)`. The zone's
 /// characters must stay valid until that call returns.
-struct voter {
+struct rule_voter {
     node_id id;
     std::string_view zone;  ///< empty if the voter has no zone
 
-    constexpr voter() = default;
+    constexpr rule_voter() = default;
     template <quorums::id_like Id>
-    constexpr voter(Id voter_id, std::string_view zone_name = {})
+    constexpr rule_voter(Id voter_id, std::string_view zone_name = {})
         : id{quorums::to_node_id(voter_id)}, zone{zone_name} {}
 };
 
@@ -57,9 +57,10 @@ struct voter_table {
     };
 
     /// Precondition: `list` has the IDs of `voters`, which are at most 16.
-    constexpr voter_table(id_list const& list, std::span<voter const> voters) : size{list.size()} {
+    constexpr voter_table(id_list const& list, std::span<rule_voter const> voters)
+        : size{list.size()} {
         assert(size == voters.size() && size <= truth_table::members_max);
-        for (voter const& v : voters) {
+        for (rule_voter const& v : voters) {
             auto const slot = list.slot_of(v.id).value_or(0);
             ids[slot] = v.id.value;
             if (v.zone.empty()) continue;

@@ -100,7 +100,7 @@ int main(int argc, char** argv) {
 #else
 
 int main(int argc, char** argv) {
-    using namespace rule_server;
+    using rule_server::release_is, rule_server::stock;
     if (release_is("edited")) {
         auto const elects = [](quorate::votes v) { return v.count() * 2 > v.total(); };
         auto const commits = [=](quorate::votes v) { return elects(v) && v.zones() >= 2; };

@@ -34,9 +34,9 @@ constexpr bool two_zone_majorities(votes v) {
 constexpr bool node_1_and_another(votes v) { return v.has(1) && v.count() >= 2; }
 
 /// The voters 1 to `count`, of which each zone has `per_zone`.
-std::vector<voter> voters(std::size_t count, std::size_t per_zone = 32) {
+std::vector<rule_voter> voters(std::size_t count, std::size_t per_zone = 32) {
     constexpr std::array<std::string_view, 3> zones{"east", "west", "north"};
-    std::vector<voter> all;
+    std::vector<rule_voter> all;
     all.reserve(count);
     for (std::size_t i = 0; i < count; ++i) all.emplace_back(i + 1, zones.at(i / per_zone));
     return all;
@@ -44,7 +44,7 @@ std::vector<voter> voters(std::size_t count, std::size_t per_zone = 32) {
 
 /// The message of the exception, or the text of the tree.
 template <class Terms = sequential_terms, class... Functions>
-std::string outcome(std::vector<voter> const& members, Functions const&... functions) {
+std::string outcome(std::vector<rule_voter> const& members, Functions const&... functions) {
     try {
         return rule_of<Terms>(members, function{functions}...).text();
     } catch (std::invalid_argument const& e) {
@@ -145,7 +145,8 @@ BOOST_AUTO_TEST_CASE(an_unsafe_rule_is_shown_by_two_sets) {
 }
 
 BOOST_AUTO_TEST_CASE(each_error_names_its_cause) {
-    auto const check = [](std::vector<voter> const& members, function const& f, char const* text) {
+    auto const check = [](std::vector<rule_voter> const& members, function const& f,
+                          char const* text) {
         auto const found = outcome(members, f);
         BOOST_TEST(found.find(text) != std::string::npos, found);
     };
@@ -239,7 +240,7 @@ rule_fault check_random_rule(std::uint64_t seed) {
             elections[s] = elections[s] && !writes[writes.size() - 1 - s];
     bool const elections_must_meet = random.below(2) == 0;
 
-    std::vector<voter> members;
+    std::vector<rule_voter> members;
     for (std::size_t slot = count; slot-- != 0;) members.emplace_back(10 * slot + 5);
     auto const as_function = [count](answers const& rule) {
         return [&rule, count](votes v) -> bool {

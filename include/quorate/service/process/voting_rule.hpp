@@ -33,7 +33,7 @@ public:
 
     /// See `voting_rule::make`.
     converted_rule operator()(std::vector<first_member> const& members, bool elections_must_meet) {
-        std::vector<voter> voters;
+        std::vector<rule_voter> voters;
         std::string key = elections_must_meet ? "meet:" : "";
         for (first_member const& m : members) {
             voters.emplace_back(m.id, m.zone);
