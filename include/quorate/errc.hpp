@@ -147,6 +147,12 @@ enum class errc : std::uint8_t {
     /// A host has reached a limit, or too few hosts have room on their disks. Move or destroy
     /// groups, free space, or raise the limit (doc/groups_sizing.md).
     host_full,
+    /// A fallback is not needed, because a commit quorum answers. Change the membership instead.
+    quorum_in_reach,
+    /// Too few voters answer for a fallback. Start more, or recover (doc/site_loss.md).
+    no_election_quorum,
+    /// This node cannot win the election of a fallback. Ask a server with the newest log.
+    log_behind,
 };
 
 }  // namespace quorate::inline v1

@@ -101,6 +101,10 @@ inline char const* to_string(errc e) {
         case errc::host_full:
             return "a host of this group is full: delete data, add disk space or a host, or "
                    "raise the host's limits";
+        case errc::quorum_in_reach: return "a commit quorum answers; change the membership instead";
+        case errc::no_election_quorum: return "too few voters answer to elect a leader; start more";
+        case errc::log_behind:
+            return "this node cannot be elected; ask a server with the newest log";
         case errc::session_busy:
             return "another write of this session is in flight; wait, or use another session";
         case errc::position_unknown:

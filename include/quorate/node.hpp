@@ -326,6 +326,29 @@ public:
         return async_change_membership(std::move(wanted), std::forward<Token>(token));
     }
 
+    /// Makes `system` the quorum system although no commit quorum answers, as after the loss of a
+    /// site (doc/site_loss.md). The members that answer must be an election quorum. This node
+    /// becomes their leader, and counts election quorums as commit quorums until `system` is in
+    /// effect; it accepts no write meanwhile. Members outside `system` become learners, and no
+    /// acknowledged write is lost. Call it at a voter with the newest log. The order is not stored,
+    /// and ends after 30 election timeouts, plus the wait for a lease.
+    ///
+    /// Completes when `system` is in effect, also if it was before. A member counts as lost after
+    /// half an election timeout. Signature: void(error_code, change_report).
+    ///
+    /// Errors after which the system is as before: quorum_in_reach, no_election_quorum, log_behind,
+    /// node_not_found (`system` needs a silent member), configuration_invalid (also with distinct
+    /// terms), catch_up_failed, change_in_progress, no_configuration, timed_out, not_running,
+    /// cancelled. outcome_unknown: a later leader may finish the change; the call can be repeated.
+    ///
+    /// Cancellation: `cancelled` until this node is elected, and then as for a membership change.
+    template <class Token = default_token>
+    auto async_fall_back(quorum system, Token&& token = default_token()) {
+        return driver::initiate<Token, void(error_code, change_report)>(
+            ask<driver::requests::change<quorum>>(), token,
+            wanted_membership<quorum>{{}, std::move(system)}, node_id{}, true);
+    }
+
     /// Tells the membership as this node knows it; on the leader, also how far each member is. A
     /// change is best made from `wanted()` of the report. membership::make_plan() says which steps
     /// it would take (doc/membership.md).

@@ -216,6 +216,19 @@ public:
         return discovery_.change(protocol_, membership(), id, tag);
     }
 
+    /// Makes `system` the quorum system although only an election quorum answers. Members outside
+    /// it become learners. Call it at a voter with the newest log. It completes and fails as
+    /// `node::async_fall_back` does (doc/site_loss.md), and cannot be cancelled.
+    [[nodiscard]] failure fall_back(Quorum const& system, std::uint64_t tag, instant now) {
+        auto bad = admit(now);
+        if (!bad)
+            protocol_.step([&](auto& raft, auto& out) {
+                bad = raft.fall_back(system, protocol_.now(), out);
+                if (!bad) protocol_.requests().fallback = tag;
+            });
+        return bad;
+    }
+
     /// Makes that voter the leader; ID 0 chooses the best one. It completes within an election
     /// timeout. Errors: not_leader, unknown_node, transfer_in_progress, transfer_failed,
     /// leadership_lost. The voter may still take over after the last two.

@@ -90,6 +90,8 @@ failure check_change(state<Rules> const& s) {
                                                   " is the leader; send the request there"})};
     }
     if (s.transfer) return {errc::transfer_in_progress, "leadership is being transferred; retry"};
+    if (s.is_falling_back())
+        return {errc::change_in_progress, "membership change: the cluster is falling back; wait"};
     if (s.commit < l->blank)
         return {errc::leader_not_ready,
                 "this new leader has not committed an entry of its own term yet; try again soon"};
@@ -101,12 +103,11 @@ failure check_change(state<Rules> const& s) {
     return {};
 }
 
-/// See raft::change(): checks that a change may begin, makes its plan and appends the first step.
+/// Makes the plan of a change that may begin, and appends its first step.
 template <class Rules>
-failure start_change(state<Rules>& s, membership::electorate<typename Rules::quorum> const& next,
+failure begin_change(state<Rules>& s, leader& l,
+                     membership::electorate<typename Rules::quorum> const& next,
                      membership::era const& era, effects& out) {
-    if (auto bad = check_change(s)) return bad;
-    auto* const l = &std::get<leader>(s.office);
     auto const& now = s.log.configuration()->value;
     for (auto const& m : next.members)
         if (!m.who.store)
@@ -116,7 +117,7 @@ failure start_change(state<Rules>& s, membership::electorate<typename Rules::quo
     auto decided = membership::make_plan<typename Rules::terms>(now, next, era);
     if (auto* refused = std::get_if<failure>(&decided)) return std::move(*refused);
     auto& steps = std::get<membership::plan<typename Rules::quorum>>(decided).steps;
-    if (!steps.empty() && !can_elect(s, *l, next))
+    if (!steps.empty() && !can_elect(s, l, next))
         return {errc::leader_not_ready,
                 "membership change: the new voters could not elect a leader, because too many of "
                 "them are repairing their logs or have not answered yet; try again later"};
@@ -128,10 +129,26 @@ failure start_change(state<Rules>& s, membership::electorate<typename Rules::quo
                 errc::leader_not_ready,
                 "this membership change must wait for the leader's lease; try again in a moment"};
     }
-    l->change_asked = true;
-    l->change_result = {};
+    l.change_asked = true;
+    l.change_result = {};
     if (!steps.empty()) append_configuration(s, std::move(steps.front()), out);
     return {};
+}
+
+/// See raft::change().
+template <class Rules>
+failure start_change(state<Rules>& s, membership::electorate<typename Rules::quorum> const& next,
+                     membership::era const& era, effects& out) {
+    if (auto bad = check_change(s)) return bad;
+    return begin_change(s, std::get<leader>(s.office), next, era, out);
+}
+
+/// Returns to the members from before a change whose new voters do not vote yet.
+template <class Rules>
+void give_up_change(state<Rules>& s, effects& out) {
+    auto const& c = s.log.configuration()->value;
+    auto const* before = s.log.configuration_before();
+    append_configuration(s, membership::give_up(c, before ? &before->value : nullptr), out);
 }
 
 /// Calls `f(member_id, peer const&, bool arrived)` for each new voter: a member that votes in the
@@ -219,7 +236,7 @@ learning look_at_new_voters(state<Rules>& s, leader& l,
 template <class Rules>
 bool may_leave(state<Rules> const& s, leader const& l) {
     auto const& c = s.log.configuration()->value;
-    return s.is_retired() && !c.target && can_elect(s, l, c.current);
+    return !s.is_falling_back() && s.is_retired() && !c.target && can_elect(s, l, c.current);
 }
 
 /// Makes a leader without a vote step down. It brought about the change that took its vote away
@@ -263,8 +280,7 @@ void go_on_with_change(state<Rules>& s, leader& l, effects& out) {
         l.change_result = {errc::catch_up_failed, furthest_behind(s, l, c)};
     if (how == learning::done)
         return append_configuration(s, membership::next_step<typename Rules::terms>(c), out);
-    auto const* before = s.log.configuration_before();
-    append_configuration(s, membership::give_up(c, before ? &before->value : nullptr), out);
+    give_up_change(s, out);
 }
 
 }  // namespace quorate::inline v1::core

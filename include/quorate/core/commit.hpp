@@ -30,9 +30,9 @@ template <class Rules>
 bool advance_commit(state<Rules>& s, leader& l) {
     if (!l.match_gate.is_open) return false;
     auto const match = [&](std::size_t at) { return l.peers[at].match.value; };
-    log_index const held{s.voters.commit_value(match)};
+    log_index const held{s.committable(match)};
     if (!may_commit(s)) return false;  // the gate stays open: `held` commits after the wait
-    s.voters.close(l.match_gate, held.value, match);
+    if (!s.is_falling_back()) s.voters.close(l.match_gate, held.value, match);
     if (held < l.blank || held <= s.commit) return false;
     s.commit = held;
     note_committed(s);

@@ -165,6 +165,8 @@ struct effects {
     std::optional<change_end> change_ended;
     /// 10. A member tells its leader of another state than before: compare it with those of others.
     std::optional<saved_by> saved;
+    /// 11. A fallback order ended: take its result from the core.
+    bool fallback_ended = false;
     /// A follower should know a higher commit index, and there was no entry to send it with: call
     /// `replicate` again soon.
     bool commit_waits = false;
@@ -185,7 +187,7 @@ struct effects {
         loads.clear();
         reads.clear();
         fetch.reset();
-        office_changed = configuration_changed = commit_waits = false;
+        office_changed = configuration_changed = commit_waits = fallback_ended = false;
         transfer_ended.reset();
         change_ended.reset();
         saved.reset();

@@ -120,7 +120,7 @@ void count_vote(state<Rules>& s, member_id voter, candidate::answer answer, effe
     // (rule: commit-quorum-in-reach).
     bool const could_commit =
         s.voters.commits([&](std::size_t i) { return c.answers[i] != candidate::answer::none; });
-    if (could_commit && s.may_campaign() && its_leader_agrees(s, c))
+    if ((could_commit || s.campaigns_to_fall_back()) && s.may_campaign() && its_leader_agrees(s, c))
         start_vote(s, c.follows.has_value(), out);
 }
 

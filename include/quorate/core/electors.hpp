@@ -119,6 +119,17 @@ public:
         return least;
     }
 
+    /// Like `commit_value` for election quorums, but at least `least`. It takes quadratic time.
+    template <class Value>
+    [[gnu::cold]] std::uint64_t elect_value(Value value_of, std::uint64_t least) const {
+        for (std::size_t i = 0; i < members_.size(); ++i) {
+            std::uint64_t const value = value_of(i);
+            if (least < value && elects([&](std::size_t at) { return value <= value_of(at); }))
+                least = value;
+        }
+        return least;
+    }
+
     /// Closes the gate until a commit quorum exceeds `floor`, which `commit_value(value_of)` has
     /// just returned. With few voters the gate stays open, because counting them is faster.
     template <class Value>

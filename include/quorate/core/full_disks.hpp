@@ -34,7 +34,7 @@ disk_level note_disk_levels(state<Rules>& s, F level_of) {
         return level_at(at) <= needed &&
                (s.is_self(at) || l->peers[at].reachable() != reachability::no);
     };
-    while (needed < worst && !s.voters.commits(counts))
+    while (needed < worst && !s.can_commit(counts))
         needed = needed == disk_level::low ? disk_level::full : disk_level::exhausted;
     // A follower spends the last of its reserve only on a leader's first entry or a configuration.
     bool const must_commit = s.commit < std::max(l->blank, s.voters_from);

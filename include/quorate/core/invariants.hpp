@@ -56,6 +56,7 @@ void assert_invariants([[maybe_unused]] state<Rules> const& s) {
     assert(!snapshot || (base <= snapshot && snapshot <= s.commit));
     assert(s.voters_from == s.configuration_id().index && s.voters_from <= last);
     assert(s.disk.has_value() != s.ledger.all_durable());
+    assert(!s.is_falling_back() || (std::holds_alternative<leader>(s.office) && !s.transfer));
     if (auto const* l = std::get_if<leader>(&s.office)) assert_leader_invariants(s, *l);
     else if (auto const* c = std::get_if<candidate>(&s.office))
         assert(c->answers.size() == s.voters.members().size());

@@ -96,6 +96,7 @@ void note_made(state<Rules>& s) {
 /// the next leader waits for the longer one.
 template <class Rules>
 instant lease_end(state<Rules> const& s) {
+    if (s.is_falling_back()) return instant::min();
     auto const lease = s.voters.leases().first;
     auto const& n = s.leases;
     bool const counts = n.handed_over < n.newest.last && s.voters_from <= n.newest.last;

@@ -10,7 +10,11 @@
 #include <quorate/core/read_index.hpp>
 #include <quorate/core/state.hpp>
 #include <quorate/core/witness.hpp>
+#include <quorate/failure.hpp>
 #include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// Changes of role and term, and what must never survive one.
 namespace quorate::inline v1::core {
@@ -35,6 +39,13 @@ void settle_transfer(state<Rules>& s, member_id leader, effects& out) {
     s.transfer.reset();
 }
 
+/// Ends the fallback order, and with it the permission to commit with election quorums.
+template <class Rules>
+[[gnu::cold]] void end_fallback(state<Rules>& s, failure result, effects& out) {
+    s.fallback->end(std::move(result));
+    out.fallback_ended = true;
+}
+
 /// Follows `leader` in the current term; none: the leader is not known yet. The vote of the term
 /// stays what it is. If it were forgotten, this node could vote a second time in the term
 /// (rule: vote-once-per-term; Z03).
@@ -44,6 +55,12 @@ void become_follower(state<Rules>& s, member_id leader, effects& out) {
         fail_reads(s, *l, out);
         // The next leader goes on with the change if its log has it; this node cannot tell.
         if (l->change_asked) out.change_ended = change_end{errc::outcome_unknown};
+        if (s.is_falling_back())
+            end_fallback(s,
+                         {errc::outcome_unknown,
+                          "fall back: this node is no longer the leader, but a later one may "
+                          "finish the change; check the members, and repeat the order"},
+                         out);
     }
     fail_asked_reads(s, out);
     end_rest(s);
@@ -85,6 +102,7 @@ template <class Rules>
 void become_leader(state<Rules>& s, effects& out) {
     begin_leases(s);
     end_rest(s);
+    if (s.fallback) s.fallback->on_elected();
     leader l;
     l.blank = next(s.log.last_index());
     // Not at once: the first probes say who leads.
@@ -110,5 +128,7 @@ void become_leader(state<Rules>& s, effects& out) {
 }
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

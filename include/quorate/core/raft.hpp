@@ -14,6 +14,7 @@
 #include <quorate/core/effects.hpp>
 #include <quorate/core/election.hpp>
 #include <quorate/core/failover.hpp>
+#include <quorate/core/fallback.hpp>
 #include <quorate/core/following.hpp>
 #include <quorate/core/full_disks.hpp>
 #include <quorate/core/installation.hpp>
@@ -151,6 +152,7 @@ public:
             if (auto* l = std::get_if<core::leader>(&s_.office)) postpone_heartbeat(s_, *l, hints);
         if (auto* c = std::get_if<candidate>(&s_.office); c && c->ask_at <= now)
             ask_for_votes(s_, *c, out);
+        if (s_.fallback) continue_fallback(out);
     }
 
     /// A message arrived. `entries` are those of an append; for a snapshot offer, it has only the
@@ -165,6 +167,7 @@ public:
         if constexpr (Rests)
             if (is_woken_by(s_, m)) core::wake(s_, out);
         dispatch(m, entries, out);
+        if (s_.fallback) note_fallback_answer(s_, m);
         if constexpr (Rests) {
             rest_after(s_, m, out);
             note_reader(s_, m);
@@ -182,6 +185,7 @@ public:
         if (!std::holds_alternative<core::leader>(s_.office))
             return {{}, leader() ? errc::not_leader : errc::no_leader};
         if (s_.transfer) return {{}, errc::transfer_in_progress};
+        if (s_.is_falling_back()) return {{}, errc::no_leader};
         if constexpr (Rests) note_write(s_, std::get<core::leader>(s_.office));
         auto const first = next(s_.log.last_index());
         s_.log.append(s_.ballot.term, count);
@@ -234,6 +238,32 @@ public:
         s_.now = now;
         if constexpr (Rests) wake_everyone(s_, out);
         return start_change(s_, next, era, out);
+    }
+
+    /// Orders this node to reach `system` with an election quorum in place of a commit quorum
+    /// (fallback.hpp). The end comes as effects::fallback_ended, unless this fails at once:
+    /// configuration_invalid, change_in_progress, no_configuration, log_behind.
+    [[gnu::cold]] failure fall_back(Quorum const& system, instant now, effects& out) {
+        checked_step const step{s_};
+        s_.now = now;
+        auto bad = order_fallback(s_, system);
+        if (!bad) continue_fallback(out);
+        return bad;
+    }
+    /// Withdraws an order for which this node has not been elected yet. False if it is too late.
+    bool withdraw_fallback() {
+        if (s_.fallback && !s_.fallback->is_pending()) return false;
+        s_.fallback.reset();
+        return true;
+    }
+    /// The result of an order that has ended, once. Errors: quorum_in_reach, no_election_quorum,
+    /// node_not_found, log_behind, timed_out, configuration_invalid, catch_up_failed,
+    /// outcome_unknown.
+    std::optional<failure> take_fallback_result() {
+        if (!s_.fallback || s_.fallback->is_pending() || s_.is_falling_back()) return std::nullopt;
+        auto result = s_.fallback->result();
+        s_.fallback.reset();
+        return result;
     }
 
     /// Asks for a read index. The answer comes as effects::reads with this token; a refusal
@@ -545,6 +575,7 @@ public:
     /// the commit index along; `commit_may_wait` for the next one, if you call this again soon.
     void replicate(effects& out, bool commit_may_wait = false) {
         checked_step const step{s_};
+        if (s_.is_falling_back()) continue_fallback(out);  // it decides about an unfinished change
         if (auto* l = std::get_if<core::leader>(&s_.office)) go_on_with_change(s_, *l, out);
         if (auto* l = std::get_if<core::leader>(&s_.office))
             core::replicate(s_, *l, commit_may_wait, out);
@@ -680,6 +711,7 @@ public:
             if (l && s_.now < s_.leases.commits_from) at = std::min(at, s_.leases.commits_from);
         if (auto const* c = std::get_if<candidate>(&s_.office)) at = std::min(at, c->ask_at);
         if (s_.transfer) at = std::min(at, s_.transfer->deadline);
+        if (s_.fallback) at = std::min(at, s_.fallback->deadline());
         if (!s_.asked_reads.empty()) at = std::min(at, s_.asked_reads.front().expires);
         return at;
     }
@@ -689,6 +721,11 @@ public:
     friend bool operator==(raft const&, raft const&) = default;
 
 private:
+    [[gnu::cold]] void continue_fallback(effects& out) {
+        if constexpr (Rests)
+            if (s_.fallback->is_pending()) core::wake(s_, out);
+        advance_fallback(s_, out);
+    }
     instant campaign_at() const {
         auto const at = std::min(s_.election_at, early_campaign_at(s_));
         if constexpr (Rests) return std::max(at, s_.rest.until);

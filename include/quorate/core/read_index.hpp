@@ -58,6 +58,7 @@ void answer_read(state<Rules>& s, waiting_read const& r, errc error, effects& ou
 /// would append one where the disks are slow (rule: one-blank-for-reads).
 template <class Rules>
 void keep_lease(state<Rules>& s, effects& out) {
+    if (s.is_falling_back()) return;  // election quorums commit only what the fallback needs
     auto const lease = s.voters.leases().first;
     auto const& n = s.leases;
     bool const wanted = lease != duration{} && lease_end(s) < s.now + lease / 2;

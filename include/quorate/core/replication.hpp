@@ -334,7 +334,7 @@ void on(state<Rules>& s, message const& m, messages::snapshot_reply const& answe
 template <class Rules>
 void check_quorum(state<Rules>& s, leader& l, effects& out) {
     auto const heard = [&](std::size_t at) { return s.is_self(at) || l.peers[at].active; };
-    if (!s.voters.commits(heard)) return become_follower(s, {}, out);
+    if (!s.can_commit(heard)) return become_follower(s, {}, out);
     for (auto& p : l.peers) p.was_active = std::exchange(p.active, false);
     l.check_at = s.now + s.options.election_timeout;
 }

@@ -75,6 +75,7 @@ bool may_rest(state<Rules> const& s, leader const& l) {
     bool const is_applied = s.applied == s.log.last_index();
     bool const is_busy = !l.reads.empty() || s.transfer || s.log.configuration()->value.target;
     if (!is_applied || is_busy || s.declines || !s.voters.is_voter(s.self)) return false;
+    if (s.fallback) return false;
     if (is_about_to_be_protected(s, l) || holds_back_entries(s, l)) return false;
     auto const own = *s.voters.position(s.self);
     if (s.disk && !l.peers[own].has_slow_disk) return false;

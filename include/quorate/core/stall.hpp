@@ -61,6 +61,7 @@ void maybe_offer(state<Rules>& s, leader& l, effects& out) {
     bool const declines = s.declines || is_full;
     bool const offers = declines || stalled.disk || stalled.machine;
     if (s.transfer || !offers || (!is_full && has_backoff(s, s.self))) return;
+    if (s.is_falling_back()) return;  // no other node has the order
     bool const disk = stalled.disk && others_store(s, l);
     // Machines that are all slow take turns in being ahead. So it must have all that was due here,
     // and more than was done.

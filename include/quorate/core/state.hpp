@@ -12,6 +12,7 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/core/effects.hpp>
 #include <quorate/core/electors.hpp>
+#include <quorate/core/fallback_order.hpp>
 #include <quorate/core/lease.hpp>
 #include <quorate/core/ledger.hpp>
 #include <quorate/core/log_view.hpp>
@@ -246,17 +247,19 @@ struct state {
     /// one.
     std::uint64_t campaigns = 0;
     on_demand<transfer_order> transfer;  ///< may outlive the office (transfer_order)
-    std::vector<backoff> backoffs;       ///< at most one for each node
-    core::ledger ledger;                 ///< what the disk was asked, and what waits for it
-    ring<unsynced_append> unsynced;      ///< of a leader, both fields ascending; else meaningless
-    ring<asked_read> asked_reads;        ///< of a follower; ascending by `expires`
-    std::uint64_t random = 0;            ///< of the generator of election timeouts
-    instant now;                         ///< of the input that came last
-    instant election_at;                 ///< when a node that does not lead campaigns
-    std::optional<work> disk;            ///< none: everything asked of the disk is durable
-    log_index applied;                   ///< how far the machine of this node has come
-    messages::state_report saved;        ///< what the machine has saved last, for the leader
-    bool declines = false;               ///< see raft::decline_office()
+    /// From an operator's order until the driver has taken its result (fallback.hpp).
+    on_demand<fallback_order<typename Rules::quorum>> fallback;
+    std::vector<backoff> backoffs;   ///< at most one for each node
+    core::ledger ledger;             ///< what the disk was asked, and what waits for it
+    ring<unsynced_append> unsynced;  ///< of a leader, both fields ascending; else meaningless
+    ring<asked_read> asked_reads;    ///< of a follower; ascending by `expires`
+    std::uint64_t random = 0;        ///< of the generator of election timeouts
+    instant now;                     ///< of the input that came last
+    instant election_at;             ///< when a node that does not lead campaigns
+    std::optional<work> disk;        ///< none: everything asked of the disk is durable
+    log_index applied;               ///< how far the machine of this node has come
+    messages::state_report saved;    ///< what the machine has saved last, for the leader
+    bool declines = false;           ///< see raft::decline_office()
     /// Where a committed configuration without this node stands, as a voter said; none: no voter
     /// did. It counts as long as this node's own log has none that is newer.
     log_id removed;
@@ -279,6 +282,25 @@ struct state {
         return c && c->follows ? &*c->follows : nullptr;
     }
     bool is_self(std::size_t position) const { return voters.members()[position] == self; }
+    /// Whether this node campaigns, or leads, by a fallback order.
+    bool campaigns_to_fall_back() const {
+        return fallback &&
+               fallback->at() == fallback_order<typename Rules::quorum>::phase::campaigning;
+    }
+    bool is_falling_back() const {
+        return fallback && fallback->at() == fallback_order<typename Rules::quorum>::phase::leading;
+    }
+    /// Like `voters.commits` and `voters.commit_value`, but a leader that falls back also counts
+    /// election quorums (rule: election-quorums-commit). Reads must not use these.
+    template <class Pred>
+    bool can_commit(Pred pred) const {
+        return voters.commits(pred) || (is_falling_back() && voters.elects(pred));
+    }
+    template <class Value>
+    std::uint64_t committable(Value value_of) const {
+        auto const value = voters.commit_value(value_of);
+        return is_falling_back() ? voters.elect_value(value_of, value) : value;
+    }
     /// The priority of the member at this position, by the newest configuration.
     std::uint8_t priority(std::size_t position) const {
         auto const* m = log.configuration()->value.find(voters.members()[position]);

@@ -98,6 +98,7 @@ template <class Rules>
 errc start_transfer(state<Rules>& s, node_id to, effects& out) {
     auto* l = std::get_if<leader>(&s.office);
     if (!l) return errc::not_leader;
+    if (s.is_falling_back()) return errc::transfer_failed;
     if (s.transfer && !s.transfer->ask_first) return errc::transfer_in_progress;
     auto const at = to ? s.voters.position_of(to) : best_successor(s, *l);
     if (!at || !s.voters.is_data_voter(*at)) return errc::unknown_node;
@@ -161,6 +162,7 @@ bool may_be_preferred(state<Rules> const& s, leader const& l, std::size_t at) {
 template <class Rules>
 void maybe_prefer(state<Rules>& s, leader& l, effects& out) {
     if (s.transfer || s.now < l.prefer_from || s.commit < l.blank) return;
+    if (s.is_falling_back()) return;
     auto const own = s.voters.position(s.self);
     if (!own || !s.voters.is_voter(*own)) return;  // go_on_with_change hands over for it
     auto preferred = *own;

@@ -22,7 +22,7 @@ namespace quorate::inline v1::core {
 /// What would be committed if every witness held the log up to `held`.
 template <class Rules>
 log_index commit_with(state<Rules> const& s, leader const& l, log_index held) {
-    return {s.voters.commit_value([&](std::size_t at) {
+    return {s.committable([&](std::size_t at) {
         return (s.voters.is_witness(at) ? held : l.peers[at].match).value;
     })};
 }
@@ -37,7 +37,7 @@ bool may_store(state<Rules> const& s, leader const& l, std::size_t at) {
 /// Whether the data voters that can still store entries hold `upto`, and form a commit quorum.
 template <class Rules>
 bool data_commits(state<Rules> const& s, leader const& l, log_index upto) {
-    return s.voters.commits([&](std::size_t at) {
+    return s.can_commit([&](std::size_t at) {
         return !s.voters.is_witness(at) && may_store(s, l, at) && upto <= l.peers[at].match;
     });
 }
@@ -46,7 +46,7 @@ bool data_commits(state<Rules> const& s, leader const& l, log_index upto) {
 /// no proof: a resting group takes a member for unreachable as soon as its link breaks.
 template <class Rules>
 bool lacks_data_voters(state<Rules> const& s, leader const& l) {
-    return !s.voters.commits([&](std::size_t at) {
+    return !s.can_commit([&](std::size_t at) {
         auto const& p = l.peers[at];
         return !s.voters.is_witness(at) && (s.is_self(at) || (!p.is_down && !p.is_spared));
     });
@@ -58,7 +58,7 @@ void lean(state<Rules> const& s, leader& l) {
     auto const helps = [&](std::size_t at) {
         return s.voters.is_witness(at) || may_store(s, l, at);
     };
-    if (s.voters.commits(helps)) l.leaning->is_on = true;
+    if (s.can_commit(helps)) l.leaning->is_on = true;
 }
 
 /// The last entry that this witness gets now (rule: witness-trails; rule: lean-only-to-commit).
@@ -99,7 +99,7 @@ void lean_if_answered(state<Rules> const& s, leader& l) {
     auto const has_answered = [&](std::size_t at) {
         return s.is_self(at) || l.leaning->asked <= l.peers[at].round;
     };
-    if (s.voters.commits(has_answered)) lean(s, l);
+    if (s.can_commit(has_answered)) lean(s, l);
 }
 
 /// This member is dead, or has not answered the campaign (rule: lean-after-proof-or-timeout).

@@ -128,6 +128,11 @@ public:
     std::optional<errc> take_transfer_ended() { return take(&news::transfer_ended); }
     std::optional<core::change_end> take_change_ended() { return take(&news::change_ended); }
     std::optional<core::fetch_request> take_fetch() { return take(&news::fetch); }
+    std::optional<failure> take_fallback_result() {
+        return raft_ ? raft_->take_fallback_result() : std::nullopt;
+    }
+    /// See raft::withdraw_fallback().
+    bool withdraw_fallback() { return raft_->withdraw_fallback(); }
     /// Whether the core has asked for more than appends and messages, or the node has failed.
     bool has_upkeep() const { return has_upkeep_; }
     void begin_upkeep() { has_upkeep_ = false; }
@@ -451,7 +456,7 @@ private:
         waiters_.fail_if_disk_is_full(*raft_);
         for (auto const& r : effects.reads) waiters_.released(r, raft_->last_index());
         if (effects.fetch) add_news().fetch = effects.fetch;
-        has_upkeep_ = has_upkeep_ || effects.office_changed;
+        has_upkeep_ = has_upkeep_ || effects.office_changed || effects.fallback_ended;
         if (effects.office_changed) waiters_.on_office_changed(*raft_);
         if (effects.configuration_changed) add_news().configuration_changed = true;
         if (effects.transfer_ended) add_news().transfer_ended = effects.transfer_ended;

@@ -320,6 +320,8 @@ private:
         if (e.office_changed) requests_.end_uncommitted(raft_.state().log, raft_.commit());
         if (e.transfer_ended) requests_.end(requests_.transfer, request_error(*e.transfer_ended));
         if (e.change_ended) requests_.end(requests_.change, change_error(*e.change_ended));
+        if (e.fallback_ended)
+            requests_.end(requests_.fallback, raft_.take_fallback_result().value_or(failure{}));
         e.clear();
     }
 

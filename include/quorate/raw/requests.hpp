@@ -47,6 +47,7 @@ public:
     using slot = std::optional<std::uint64_t>;
     slot transfer;
     slot change;  ///< that the core has begun
+    slot fallback;
     slot survey;  ///< a bootstrap, or a change that looks for its new members
 
     std::size_t size() const {
@@ -94,7 +95,7 @@ public:
         end_writes({~std::uint64_t{0}});
         for (auto* const reads : {&confirmed_, &asked_})
             end_if(*reads, errc::not_running, [](request const&) { return true; });
-        for (auto* const s : {&transfer, &change, &survey})
+        for (auto* const s : {&transfer, &change, &fallback, &survey})
             end(*s, request_error(errc::outcome_unknown));
     }
 

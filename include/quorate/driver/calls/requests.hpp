@@ -128,6 +128,7 @@ struct change {
     /// If this is set, nothing changes. The new nodes are only asked who they are, and the report's
     /// text is the zone that this one announces.
     node_id zone_of{};
+    bool falls_back = false;  ///< only `wanted.quorum` counts; see node::async_fall_back
     change_operation op{};
     std::uint64_t id = 0;
 };

@@ -54,6 +54,7 @@ public:
             return changes_.refuse(r.op, errc::not_running,
                                    "membership change: " + message_of(why_not));
         settle();
+        if (r.falls_back) return changes_.fall_back(r.wanted.quorum, std::move(r.op), r.id);
         auto const now = pump_.now();
         // Nodes at new addresses are asked who they are for so long.
         auto const give_up = now + options_.forward_timeout;
@@ -84,6 +85,8 @@ public:
         if constexpr (has_leases)
             if (pump_.raft() && !pump_.bad()) sole_offices_.settle(pump_);
         if (auto const why = pump_.take_transfer_ended()) end_transfer(*why);
+        if (auto result = pump_.take_fallback_result())
+            changes_.on_fallback_ended(std::move(*result));
         auto const ended = pump_.take_change_ended();
         if (!ended) return;
         events::notify(options_.observer, events::change_ended{ended->why});

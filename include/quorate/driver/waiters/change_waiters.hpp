@@ -75,6 +75,28 @@ public:
         go_on(now);
     }
 
+    /// Gives the core a fallback order. Call it only while the node runs.
+    [[gnu::cold]] void fall_back(quorum const& system, change_operation op, std::uint64_t id) {
+        if (op_)
+            return refuse(op, errc::change_in_progress,
+                          "another membership change is in progress; wait for it to finish");
+        op_ = std::move(op);
+        id_ = id;
+        falls_back_ = true;
+        auto bad = pump_.step([&](auto& core, auto& effects) {
+            return core.fall_back(system, pump_.now(), effects);
+        });
+        if (bad) end(bad.code, std::move(bad.text));
+    }
+    [[gnu::cold]] void on_fallback_ended(failure result) {
+        if (!falls_back_) return;  // its caller has stopped waiting
+        if (result) return end(result.code, std::move(result.text));
+        auto const& raft = *pump_.raft();
+        end(errc::ok,
+            codecs::concat({"the members are ", membership::to_text(*raft.configuration())}),
+            raft.configured_at());
+    }
+
     void on_answer(node_id id, peer_identity const& peer, failure const& why, instant now) {
         if (!asks_) return;
         questions_.take(id, peer, why);
@@ -91,7 +113,7 @@ public:
     /// whose caller has cancelled, and there is nobody to tell. This must come before the next
     /// change is asked for, which otherwise would end with the earlier one.
     void on_ended(core::change_end const& e) {
-        if (!is_under_way()) return;
+        if (!is_under_way() || falls_back_) return;
         auto const& raft = *pump_.raft();
         auto text =
             codecs::concat({"the members are ", membership::to_text(*raft.configuration())});
@@ -103,7 +125,7 @@ public:
     }
     /// Completes the call that waits, if there is one.
     void end(errc why, std::string text, log_index at = {}, errc refusal = errc::ok) {
-        asks_ = false;
+        asks_ = falls_back_ = false;
         wanted_.reset();
         if (!op_) return;
         auto const ec = as_error_code(why, text);
@@ -114,7 +136,8 @@ public:
     bool is_under_way() const { return op_ && !asks_; }
     void cancel(cancellation c) {
         if (!op_ || id_ != c.id) return;
-        if (asks_) return end(errc::cancelled, "the change was cancelled before it started");
+        if (asks_ || (falls_back_ && pump_.withdraw_fallback()))
+            return end(errc::cancelled, "the change was cancelled before it started");
         if (c.total) return;
         end(errc::outcome_unknown, "the caller stopped waiting, but the change continues",
             pump_.raft()->configured_at());
@@ -351,7 +374,8 @@ private:
     change_operation op_;
     std::uint64_t id_ = 0;
     core::on_demand<wanted_membership<quorum>> wanted_;  ///< while a call waits
-    bool asks_ = false;  ///< the core was not asked for the change yet
+    bool asks_ = false;        ///< the core was not asked for the change yet
+    bool falls_back_ = false;  ///< the call waits for a fallback order
     open_questions questions_;
     instant give_up_{};
     node_id zone_of_;
