@@ -180,7 +180,8 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
     if (is_witness(self.store))
         return refuse(
             codecs::concat({name, " is a witness, which has no data; its log ends at entry ",
-                            log.last.value, ": recover from the server with the newest log"}));
+                            log.last.value, " of term ", history.last_id().term.value,
+                            ": recover from the server with the newest log"}));
     return {std::move(s), failure{}};
 }
 

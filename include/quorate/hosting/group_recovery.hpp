@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <quorate/codecs/concat.hpp>
-#include <quorate/driver/lone_survivor.hpp>
+#include <quorate/driver/recovery_plan.hpp>
 #include <quorate/driver/stage_survival.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/options.hpp>
@@ -77,7 +77,7 @@ template <class Policies>
         auto const image = log.find(group);
         if (!image)
             return {errc::wrong_group, "this host has no replica of the group; check its number"};
-        auto [survivor, refused] = driver::plan_survival<terms>(log.contents_of(*image), alone);
+        auto [survivor, refused] = driver::plan_recovery<terms>(log.contents_of(*image), alone);
         auto store = log.store_of(group);
         if (!refused && writes) {
             auto const fresh = membership::successor_of(survivor.report.old_cluster,

@@ -3,7 +3,7 @@
 #ifndef QUORATE_NODE_LOST_QUORUM_HPP
 #define QUORATE_NODE_LOST_QUORUM_HPP
 
-#include <quorate/driver/lone_survivor.hpp>
+#include <quorate/driver/recovery_plan.hpp>
 #include <quorate/driver/stage_survival.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
@@ -27,7 +27,8 @@
 namespace quorate::inline v1 {
 
 /// Tells what `recover_from_lost_quorum` would cost. Of several surviving servers take the one with
-/// the greatest `last`. A witness is refused, but its report shows how far the log went.
+/// the greatest `last`. A witness is refused, but its report shows how far the log went. The
+/// report's `advice` says whether all writes can be kept.
 ///
 /// Precondition: no process has the store open. Opening it is a start of its node:
 /// the start is counted and a torn tail is cut. Log, ballot and cluster stay what they are.
@@ -40,7 +41,7 @@ std::pair<lost_quorum_report, failure> look_at_lost_quorum(
     typename Policies::log_store store{options};
     auto [log, bad] = store.open({open_mode::must_exist, id, {}});
     if (bad) return {{}, std::move(bad)};
-    auto [survivor, refused] = driver::plan_survival<typename Policies::terms>(log, alone);
+    auto [survivor, refused] = driver::plan_recovery<typename Policies::terms>(log, alone);
     store.close();
     return {std::move(survivor.report), std::move(refused)};
 }
@@ -64,7 +65,7 @@ std::pair<lost_quorum_report, failure> recover_from_lost_quorum(
     typename Policies::log_store store{options};
     auto [log, bad] = store.open({open_mode::must_exist, id, {}});
     if (bad) return {{}, std::move(bad)};
-    auto [survivor, refused] = driver::plan_survival<typename Policies::terms>(log, alone);
+    auto [survivor, refused] = driver::plan_recovery<typename Policies::terms>(log, alone);
     auto& report = survivor.report;
     if (!refused)
         refused = driver::stage_survival<typename Policies::terms>(store, survivor, fresh);

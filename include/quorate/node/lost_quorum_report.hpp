@@ -3,6 +3,7 @@
 #ifndef QUORATE_NODE_LOST_QUORUM_REPORT_HPP
 #define QUORATE_NODE_LOST_QUORUM_REPORT_HPP
 
+#include <quorate/codecs/added_fields.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/shared_bytes.hpp>
@@ -23,6 +24,12 @@ struct lost_quorum_report {
     cluster_id old_cluster;
     cluster_id new_cluster;            ///< none if nothing was written
     shared_bytes old_configuration{};  ///< `before`, as the payload of its log entry
+    /// Sets of nodes, each with the survivor, whose best log has every committed entry under the
+    /// conditions of `advice`. Those nearest to the survivor's zone come first. A set that is a
+    /// quorum needs no recovery, and is left out. Empty if nothing can be promised.
+    codecs::unencoded<std::vector<std::vector<node_id>>> compare{};
+    /// Whether a recovery keeps all writes, in lines for the operator. Empty after a refusal.
+    codecs::unencoded<std::string> advice{};
 };
 
 /// What the report says, in lines for the operator.
@@ -44,7 +51,7 @@ inline std::string to_text(lost_quorum_report const& r) {
            "; clients may have seen those writes succeed\n" +
            (r.new_cluster
                 ? "written: " + alone + "the new cluster " + to_text(r.new_cluster) + cluster
-                : "would be written: " + alone + "a new cluster" + cluster);
+                : "would be written: " + alone + "a new cluster" + cluster + *r.advice);
 }
 
 }  // namespace quorate::inline v1

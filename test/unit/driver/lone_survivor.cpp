@@ -5,9 +5,11 @@
 #include <optional>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/lone_survivor.hpp>
+#include <quorate/driver/recovery_plan.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
+#include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/term_policy.hpp>
 #include <string>
 #include <string_view>
@@ -90,6 +92,49 @@ BOOST_AUTO_TEST_CASE(the_report_says_who_is_missing_and_where_the_log_ends) {
     BOOST_TEST(r.index.value == 3U);
     BOOST_TEST((r.old_cluster == lost));
     BOOST_TEST(!r.new_cluster);
+}
+
+BOOST_AUTO_TEST_CASE(all_writes_are_promised_only_for_a_settled_system_that_has_them) {
+    auto const report_of = [](recovered_log const& log) {
+        auto const [s, bad] =
+            driver::plan_recovery<sequential_terms>(log, threshold_tree::of("1 of (3)"));
+        BOOST_TEST(!bad, bad.text);
+        return s.report;
+    };
+    auto const has = [&](recovered_log const& log, std::string_view part) {
+        return to_text(report_of(log)).find(part) != std::string::npos;
+    };
+    auto const with = [](char const* system) {
+        auto log = log_of({});
+        add(log, configuration<threshold_tree>{seated(threshold_tree::of(system)), {}, {20}});
+        return log;
+    };
+    auto log = with("2 of (1,2,3)");
+    BOOST_TEST(has(log, "A recovery may lose acknowledged writes.\nA silent site may have fallen"));
+    BOOST_TEST(has(with("3 of (1,2,3,4)"), "the nodes {1, 3} or {2, 3} or {3, 4}.\n"));
+    BOOST_TEST(has(with("all of (1,2,3)"), "the nodes {3}.\n"));
+    BOOST_TEST(has(with("4 of (1,2,3,4,5,6)"), ", or of another set that shares a node"));
+
+    configuration<threshold_tree> sites{
+        seated(threshold_tree::of("commit 2 of (1 of (1,2), 1 of (3,4,5)) elect 4 of (1,2,3,4,5)")),
+        {},
+        {20}};
+    sites.era.level = levels::with_zones;
+    sites.era.cluster = lost;
+    for (std::uint64_t id = 1; id <= 5; ++id)
+        sites.current.placements.push_back({{id}, id < 3 ? "east" : "west"});
+    add(log, sites);
+    BOOST_TEST(has(log, "not known to be committed.\nA recovery may lose"));
+    BOOST_TEST(report_of(log).compare->empty());
+    log.commit = log.last;
+    BOOST_TEST(has(log, "the nodes {3, 4, 5} or {1, 2, 3}.\nA recovery keeps all acknowledged"));
+    BOOST_TEST(has(log, "known to be stopped or destroyed"));
+
+    sites.target = seated(threshold_tree::of("2 of (1,2,3)"));
+    add(log, sites);
+    log.commit = log.last;
+    BOOST_TEST(has(log, "unfinished"));
+    BOOST_TEST(report_of(log).compare->empty());
 }
 
 BOOST_AUTO_TEST_CASE(a_distinct_term_is_made_of_the_number_of_the_survivor) {

@@ -12,6 +12,8 @@
 #include <quorate/backups/group_salvage.hpp>
 #include <quorate/backups/host_restorer.hpp>
 #include <quorate/hosting/group_recovery.hpp>
+#include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/site_loss.hpp>
 #include <quorate/service/groups/flags.hpp>
 #include <quorate/service/groups/program.hpp>
 #include <quorate/service/process/first_quorum.hpp>
@@ -85,6 +87,24 @@ std::pair<std::map<group_id, lost_quorum_report>, failure> recover_on_threads(
     return {std::move(all), std::move(first)};
 }
 
+/// Names the survivors to compare for each group, and the groups that may lose writes.
+inline std::string groups_advice(std::map<group_id, lost_quorum_report> const& reports,
+                                 std::vector<node_id> const& lost) {
+    std::string text;
+    bool has_promise = false;
+    for (auto const& [group, report] : reports) {
+        auto const set = std::ranges::find_if(*report.compare, [&](auto const& ids) {
+            return std::ranges::find_first_of(ids, lost) == ids.end();
+        });
+        bool const is_found = set != report.compare->end();
+        has_promise = has_promise || is_found;
+        text += codecs::concat({"group ", group.value,
+                                is_found ? " can keep all writes: compare " : " may lose writes",
+                                is_found ? membership::ids_text(*set) : "", "\n"});
+    }
+    return text + membership::recovery_advice(has_promise ? "that are named for a group" : "");
+}
+
 /// `--lost`, with or without `--recover`.
 template <class Policies>
 int recover_groups_command(offline_host<Policies>& h) {
@@ -109,10 +129,10 @@ int recover_groups_command(offline_host<Policies>& h) {
                         " of term ", report.last.term.value});
     if (bad) return h.fail(bad.text);
     if (!writes && !reports.empty())
-        std::puts(
-            "Nothing was changed. Run this on each surviving host, and add --recover only "
-            "on the one whose log\nends in the highest term, and then at the highest "
-            "index. Read doc/groups.md first.");
+        print_line({groups_advice(reports, f.lost),
+                    "Nothing was changed. Run this on each surviving host, and add --recover only "
+                    "on the one whose log\nends in the highest term, and then at the highest "
+                    "index. Read doc/groups.md first."});
     print_line({reports.size(), writes ? " groups recovered" : " groups to recover"});
     return 0;
 }
