@@ -12,6 +12,7 @@
 #include <quorate/analysis/advice.hpp>
 #include <quorate/analysis/search.hpp>
 #include <quorate/analysis/strategy.hpp>
+#include <quorate/quorums/obligations.hpp>
 #include <quorate/term_policy.hpp>
 #include <string>
 #include <variant>
@@ -114,11 +115,12 @@ struct chooser {
         return std::nullopt;
     }
 
-    outcome leaders(analysis::placement const& p) const {
+    outcome leaders(quorate::threshold_tree const& system, analysis::placement const& p) const {
         if (auto bad = check_round_trips(nodes)) return bad;
         printer().outsiders(p, "Not in the quorum system, and so without a vote: ");
         raft_premises();
         printer().leaders(p);
+        zone_outcomes(system);
         printer().requests(p, nodes.has_capacities);
         return std::nullopt;
     }
@@ -141,7 +143,7 @@ struct chooser {
         auto const p = placed(found.system);
         printer().demands(asked);
         printer().found(found, p);
-        if (!asked.strategy) return leaders(p);
+        if (!asked.strategy) return leaders(found.system, p);
         not_for_raft();
         return strategy(p);
     }
@@ -174,7 +176,15 @@ struct chooser {
             raft_premises();
         }
         printer().leaders(p);
+        zone_outcomes(a.system);
         return std::nullopt;
+    }
+
+    /// A system that is unsafe with sequential terms can only run with distinct ones.
+    void zone_outcomes(quorate::threshold_tree const& system) const {
+        printer().zone_outcomes(
+            placed(system),
+            !o.distinct && quorate::broken_laws<quorate::sequential_terms>(system).empty());
     }
 
     /// What the figures of Raft rest on, so that a slip in the line shows.

@@ -35,6 +35,7 @@ Example:
 
 Commands:
   show SYSTEM                      Print a quorum system's quorums, fault tolerance and safety.
+                                   With --zone, also print what the loss of each zone means.
   compare SYSTEM...                Compare systems side by side.
   change SYSTEM SYSTEM             Check whether a cluster can change from the first system to
                                    the second in one step.
@@ -197,7 +198,21 @@ int choose(command& c, lab::options const& o) {
     auto const& system = c.designs.front().system;
     auto const placed = chooser.placed(system);
     if (c.verb == "strategy") return ending(chooser.strategy(placed));
-    return ending(c.verb == "leaders" ? chooser.leaders(placed) : chooser.advise(system, placed));
+    return ending(c.verb == "leaders" ? chooser.leaders(system, placed)
+                                      : chooser.advise(system, placed));
+}
+
+/// Zones that cannot be read cost only their own lines, because the rest does not need them.
+int show(command& c, lab::options const& o) {
+    if (!lab::show(std::cout, c.designs[0], c.names, o.down)) return 1;
+    if (!o.describes("--zone")) return 0;
+    auto const read = lab::node_reader{c.names}.read(o, c.designs);
+    if (auto const* bad = std::get_if<analysis::error>(&read))
+        std::cerr << "quorum_lab: warning: --zone has no effect: " << bad->text << '\n';
+    else
+        lab::chooser{std::cout, std::cerr, o, std::get<lab::described_nodes>(read)}.zone_outcomes(
+            c.designs[0].system);
+    return 0;
 }
 
 int tabulate(command const& c, lab::options const& o) {
@@ -256,13 +271,14 @@ void warn_of_unused_flags(std::string const& verb, lab::options const& o,
     bool const has_goal = searches || verb == "strategy" || verb.starts_with("plot");
     bool const uses_nodes = rates_raft || has_goal;
     only_if(searches, "--survive,--survive-zones,--seed,--effort,--seconds");
-    only_if(searches || verb == "change", "--terms");
+    bool const rates_zones = (rates_raft || verb == "show") && o.describes("--zone");
+    only_if(searches || rates_zones || verb == "change", "--terms");
     only_if(rates_raft, "--clients,--lease");
     only_if(rates_raft || verb == "strategy", "--digits");
     only_if(has_goal, "--minimize,--capacity-min,--latency-max,--network-max,--resilience");
     only_if(uses_nodes, "--capacity,--read-capacity,--write-capacity,--latency");
     only_if(uses_nodes && verb != "plot load", "--reads");
-    only_if(uses_nodes || o.describes("--witness"), "--nodes,--zone");
+    only_if(uses_nodes || rates_zones || o.describes("--witness"), "--nodes,--zone");
     only_if(verb == "advise" || (!uses_nodes && verb != "picture"), "--down");
 }
 
@@ -270,7 +286,7 @@ int run(command& c, lab::options const& o) {
     if (auto const bad = check_count(c.verb, c.designs.size()); !bad.empty()) return wrong(bad);
     if (auto const bad = o.describes("--witness") ? add_witnesses(c, o) : std::nullopt)
         return ending(bad);
-    if (c.verb == "show") return lab::show(std::cout, c.designs[0], c.names, o.down) ? 0 : 1;
+    if (c.verb == "show") return show(c, o);
     if (c.verb == "compare") return lab::compare(std::cout, c.designs, o.down) ? 0 : 1;
     if (c.verb == "change") return change(c, o);
     if (c.verb == "table") return tabulate(c, o);

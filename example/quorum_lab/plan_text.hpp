@@ -12,6 +12,7 @@
 #include <quorate/analysis/leaders.hpp>
 #include <quorate/analysis/search.hpp>
 #include <quorate/analysis/strategy.hpp>
+#include <quorate/membership/site_loss.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -124,6 +125,23 @@ public:
         if (has_witnesses)
             out_ << "While exposed, a write goes first to the servers and then to a witness, which "
                     "adds a second\ndisk sync to these times.\n";
+    }
+
+    /// What an operator can do after the loss of each zone that has a voter.
+    void zone_outcomes(analysis::placement const& p, bool has_sequential_terms) const {
+        struct {
+            analysis::placement const& system;
+            bool commits(quorate::slot_set s) const { return system.commits[s]; }
+            bool elects(quorate::slot_set s) const { return system.elects[s]; }
+        } const rule{p};
+        char const* before = "\n";
+        for (auto const zone : analysis::zones_of(where_)) {
+            if (zone_name(zone).empty() || (zone & p.voters).empty()) continue;
+            auto const loss = quorate::membership::site_loss_of(
+                rule, {p.voters, p.voters, p.witnesses()}, zone & p.voters, has_sequential_terms);
+            out_ << std::exchange(before, "") << "If zone " << zone_name(zone)
+                 << " is lost, the cluster " << to_text(loss) << ".\n";
+        }
     }
 
     /// What a request costs at each node under the best leader.

@@ -122,6 +122,7 @@ struct cluster_view {
     std::string rule{};               ///< see `payloads::member_list` for this and the next field
     std::string system_warning{};
     bool is_rule_due = false;  ///< the majority is provisional, and the voters allow the rule
+    bool has_sequential_terms = false;  ///< only then can it fall back; a tool does not know
 
     /// Null if there is no such member.
     member_view const* find(node_id id) const {

@@ -72,6 +72,7 @@ private:
                            "add this node there"});
         if (ec) return finish({answer_kind::try_again, code_of(ec), message_of(ec)});
         view_ = service::view_of(now, status);
+        view_->has_sequential_terms = Policies::terms::elections_must_meet;
         service::describe_rule(*view_, piloting::rule_follower{program_.rule, now});
         if (request_.verb == cluster_verb::members) return finish({});
         if (request_.verb == cluster_verb::autopilot)

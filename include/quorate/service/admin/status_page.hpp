@@ -85,6 +85,7 @@ inline html verdict_section(page_verdict const& verdict, html const& more) {
     }
     add("muted", full_strength_text(view.quorum));
     add("muted", full_strength_zones_text(view));
+    add("muted", zone_outcomes_text(view));
     return notes;
 }
 

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/membership/site_loss.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/page/verdict.hpp>
@@ -65,6 +66,21 @@ inline std::string only_copies_text(cluster_view const& view, working_voters con
     if (unplaced.empty()) return text;
     return codecs::concat(
         {text, " No zone is stored for ", all_voters_of(view.quorum, unplaced), "."});
+}
+
+/// What follows `full_strength_zones_text`: a sentence for each zone whose loss stops the cluster.
+[[gnu::cold]] inline std::string zone_outcomes_text(cluster_view const& view) {
+    std::string text;
+    for (auto const& zone : zones_of(view)) {
+        auto const lost = voters_in(view.quorum, zone);
+        if (lost.empty()) continue;
+        auto const loss = membership::site_loss_of(view.quorum, all_working(view.quorum), lost,
+                                                   view.has_sequential_terms);
+        if (loss.outcome == membership::site_outcome::goes_on) continue;
+        text += codecs::concat({text.empty() ? "" : " ", "If zone ", zone.name,
+                                " is lost, the cluster ", to_text(loss), "."});
+    }
+    return text;
 }
 
 /// The zones that may fail according to a leader's view. Empty if it cannot tell, or if

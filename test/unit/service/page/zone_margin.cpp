@@ -40,6 +40,21 @@ BOOST_AUTO_TEST_CASE(a_leader_counts_the_voters_that_work) {
     BOOST_TEST(current_zones_text(five) == "");
 }
 
+BOOST_AUTO_TEST_CASE(each_zone_that_is_needed_has_its_outcome) {
+    using quorate::service::zone_outcomes_text;
+    BOOST_TEST(zone_outcomes_text(with_zones(view(majority_text(3)), {"a", "b", "c"})) == "");
+    BOOST_TEST(zone_outcomes_text(with_zones(view(majority_text(3)), {"a", "a", "b"})) ==
+               "If zone a is lost, the cluster may lose writes.");
+    auto sites = with_zones(view("commit 2 of (2 of (1,2,3), 1 of (4,5)) elect 3 of (1,2,3,4,5)"),
+                            {"a", "a", "a", "b", "b"});
+    BOOST_TEST(zone_outcomes_text(sites).ends_with(
+        "b is lost, the cluster can be recovered with all writes."));
+    sites.has_sequential_terms = true;
+    BOOST_TEST(zone_outcomes_text(sites) ==
+               "If zone a is lost, the cluster can be recovered with all writes. If zone b is "
+               "lost, the cluster can fall back.");
+}
+
 // (rule: witness-keeps-positions)
 BOOST_AUTO_TEST_CASE(an_exposed_cluster_needs_the_zone_with_the_newest_writes) {
     auto const three = with_zones(view(majority_text(3), 3), {"a", "b", "c"});
