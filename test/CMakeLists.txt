@@ -42,7 +42,7 @@ quorate_unit(kits unit/testing)
 quorate_unit(autopilots unit/cataloging unit/piloting)
 quorate_unit(node_engines library/node/instantiation.cpp library/node/fallback.cpp
     library/node/leases.cpp library/node/quorum_systems.cpp library/node/released.cpp
-    library/node/rolling.cpp library/node/slow_snapshots.cpp)
+    library/node/rolling.cpp library/node/site_loss.cpp library/node/slow_snapshots.cpp)
 if(QUORATE_TESTS_BY_FOLDER)  # the simulated engines share most of their code
     list(APPEND elsewhere sim/engines.cpp)
     target_sources(quorate_sim PRIVATE sim/engines.cpp)
