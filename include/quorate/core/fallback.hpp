@@ -17,6 +17,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/fallback_target.hpp>
 #include <quorate/membership/laws.hpp>
 #include <quorate/message.hpp>
 #include <quorate/types.hpp>
@@ -33,27 +34,6 @@
 /// only an ordinary election and an ordinary change.
 namespace quorate::inline v1::core {
 
-/// The members that stay once a change in the log has ended. A fallback finishes a joint step, and
-/// gives up an earlier one, whose new voters may be lost too.
-template <class Quorum>
-membership::electorate<Quorum> const& settled_half(membership::configuration<Quorum> const& c) {
-    return c.joint ? *c.target : c.current;
-}
-
-/// The same members with another system. Those that it lacks become learners.
-template <class Quorum>
-[[gnu::cold]] membership::electorate<Quorum> with_system(membership::electorate<Quorum> const& now,
-                                                         Quorum const& system) {
-    membership::electorate<Quorum> next{system, now.members, {}, now.autopilot_paused};
-    for (membership::member const& m : now.members) {
-        auto place = now.placement_of(m.who.id);
-        place.spare = place.spare && !next.is_voter(m.who);
-        if (place.spare || !place.zone.empty()) next.placements.push_back(std::move(place));
-    }
-    next.rule_digest = now.rule_digest;  // if there is one, the plan computes it anew
-    return next;
-}
-
 template <class Rules>
 bool has_fallback_system(state<Rules> const& s) {
     auto const& c = s.log.configuration()->value;
@@ -63,10 +43,7 @@ bool has_fallback_system(state<Rules> const& s) {
 /// See raft::fall_back().
 template <class Rules>
 [[gnu::cold]] failure order_fallback(state<Rules>& s, typename Rules::quorum const& system) {
-    if (!Rules::terms::elections_must_meet)
-        return {errc::configuration_invalid,
-                "fall back: with distinct terms, two election quorums need not share a node, so "
-                "they cannot commit; start the lost servers, or recover the lost quorum"};
+    if (!Rules::terms::elections_must_meet) return membership::distinct_terms_refusal();
     if (s.fallback && s.fallback->at() != fallback_order<typename Rules::quorum>::phase::ended)
         return {errc::change_in_progress, "fall back: this node is falling back already; wait"};
     auto const* const newest = s.log.configuration();
