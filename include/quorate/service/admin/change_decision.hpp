@@ -6,10 +6,12 @@
 #include <algorithm>
 #include <cstddef>
 #include <quorate/analysis/analyze.hpp>
+#include <quorate/codecs/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/plan.hpp>
+#include <quorate/membership/site_loss.hpp>
 #include <quorate/membership/survival.hpp>
 #include <quorate/membership/wanted.hpp>
 #include <quorate/node/status.hpp>
@@ -20,6 +22,9 @@
 #include <string>
 #include <variant>
 #include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// Decides what a request to change the membership leads to. Pure.
 namespace quorate::inline v1::service {
@@ -108,14 +113,43 @@ struct approved_change {
     node_id zone_of{};
 };
 
+/// A line for each zone with a voter, which says what its loss would mean. Without `zones`, it uses
+/// those that the configuration has stored.
+template <class Quorum>
+[[gnu::cold]] std::string zone_losses_text(char const* when,
+                                           membership::configuration<Quorum> const& c,
+                                           std::vector<membership::zone> zones,
+                                           bool has_sequential_terms) {
+    if (zones.empty()) membership::add_zones(zones, c.current.placements);
+    membership::deciders const rule{c};
+    auto const all = rule.voters().all();
+    membership::voter_facts facts{all, all};
+    for (std::size_t slot = 0; slot < rule.voters().size(); ++slot)
+        if (is_witness(rule.voters().nodes()[slot].store)) facts.witnesses.insert(slot);
+    std::string text;
+    for (membership::zone const& z : zones) {
+        auto const lost =
+            slots_where(rule, [&](node_id id) { return std::ranges::count(z.nodes, id) != 0; });
+        if (lost.empty()) continue;
+        auto const loss = membership::site_loss_of(rule, facts, lost, has_sequential_terms);
+        text += codecs::concat({when, ", if zone ", z.name, " is lost, the cluster ",
+                                membership::to_text(loss), "\n"});
+    }
+    return text;
+}
+
 /// The steps of a plan with what each survives, and warnings.
 template <class Quorum>
 std::string plan_text(membership_report<Quorum> const& now, membership::plan<Quorum> const& plan,
-                      std::vector<named_zone> const& named, std::string const& note) {
+                      std::vector<named_zone> const& named, std::string const& note,
+                      bool has_sequential_terms = true) {
     std::vector<membership::zone> zones;
     zones.reserve(named.size());
     for (auto const& z : named) zones.push_back({z.name, z.nodes});
     auto text = membership::describe(plan, now.configuration, zones);
+    text += zone_losses_text("now", now.configuration, zones, has_sequential_terms);
+    if (!plan.steps.empty())
+        text += zone_losses_text("afterwards", plan.steps.back(), zones, has_sequential_terms);
     if (!note.empty()) text += note + "\n";
     if (auto const risk = missed_by(now, plan).text; !risk.empty())
         text += "WARNING: " + risk + "\n";
@@ -143,7 +177,7 @@ std::string plan_text(membership_report<Quorum> const& now, membership::plan<Quo
 }
 
 /// Returns the answer, or the change to ask the node for.
-/// Precondition: `changes_membership(r.verb)`.
+/// Precondition: `changes_membership(r.verb)`, and it is no fallback.
 template <class Terms, class Quorum>
 std::variant<cluster_answer, approved_change<Quorum>> decide_change(
     cluster_request const& r, membership_report<Quorum> const& now, node_status const& status,
@@ -165,8 +199,9 @@ std::variant<cluster_answer, approved_change<Quorum>> decide_change(
     auto const plan = membership::make_plan<Terms>(now, edit.wanted());
     auto const* const steps = std::get_if<0>(&plan);
     if (r.plan && steps)
-        return cluster_answer{answer_kind::planned, errc::ok,
-                              plan_text(now, *steps, r.zones, edit.note())};
+        return cluster_answer{
+            answer_kind::planned, errc::ok,
+            plan_text(now, *steps, r.zones, edit.note(), Terms::elections_must_meet)};
     if (r.plan) {
         auto const& bad = std::get<failure>(plan);
         return cluster_answer{answer_kind::refused, bad.code, bad.text};
@@ -186,5 +221,7 @@ std::variant<cluster_answer, approved_change<Quorum>> decide_change(
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif
