@@ -66,6 +66,8 @@ std::string usage() {
     };
     for (auto const& c : quorate::service::cluster_words) {
         if (c.verb == quorate::service::cluster_verb::rule) continue;  // kv names no rule
+        // The replies of RESP lack the error codes by which this command chooses its server.
+        if (c.verb == quorate::service::cluster_verb::fall_back) continue;
         std::string words{c.word};
         if (!c.arguments.empty()) words.append(" ").append(c.arguments);
         line(words, c.what);

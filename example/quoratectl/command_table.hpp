@@ -174,6 +174,12 @@ inline constexpr command_row command_table[] = {
      "stay. If the program names no rule, its first_quorum chooses the system "
      "(doc/serve_options.md).",
      "rule 1 2 3 4 5"},
+    {topic::members, "fall-back", "TEXT", runner_kind::change, "admin", "--group,--wait",
+     "set the quorum system after the loss of a site",
+     "Use it if the voters that respond are an election quorum, but no commit quorum. No "
+     "acknowledged write is lost, and the voters that TEXT omits become learners. It prints the "
+     "command for the way back, and can be repeated (doc/site_loss.md).",
+     "fall-back 'majority of (1,2,3)'"},
     {topic::members, "address", "ID HOST:PORT [force]", runner_kind::change, "admin",
      "--group,--wait", "change a member's peer address",
      "First restart the member with its directory and the new --peer.", "address 2 10.0.1.2:7479"},

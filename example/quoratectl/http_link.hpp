@@ -121,7 +121,11 @@ inline answer ask(credentials const& own, seen_server const& server,
     auto pending = std::async(std::launch::async | std::launch::deferred,
                               [&] { return client.post(path_of(request.verb), body_of(request)); });
     if (::isatty(STDERR_FILENO) == 1) show_progress(own, server, request.id, pending);
-    return answer_of(client, pending.get(), request.plan);
+    auto const response = pending.get();
+    auto a = answer_of(client, response, request.plan);
+    a.code = response.fields.error.value_or("");
+    a.lacks_route = response.status == 404 && a.code == "request_invalid";
+    return a;
 }
 
 inline backup_offer open_backup(credentials const& own, seen_server const& server,

@@ -16,6 +16,7 @@
 #include "autopilot_table.hpp"
 #include "backup.hpp"
 #include "ending.hpp"
+#include "fallback.hpp"
 #include "members_table.hpp"
 #include "servers.hpp"
 #include "terminal.hpp"
@@ -171,6 +172,9 @@ ending run_command(options const& o, server_link const& link) {
     }
     auto const& request = std::get<service::cluster_request>(parsed);
     if (request.verb == service::cluster_verb::members) return show_members(o, all);
+    if (request.verb == service::cluster_verb::fall_back)
+        return ending_of(
+            fall_back(all, request, service::parse_group(o.value("--group")).value_or(group_id{})));
     if (request.verb == service::cluster_verb::upgrade && !request.force)
         if (auto why = check_programs_for_old_leader(all); !why.empty())
             return fail(refused, std::move(why));

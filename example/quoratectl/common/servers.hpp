@@ -59,6 +59,24 @@ public:
         return all;
     }
 
+    /// Looks for all members, but waits only briefly for each, so it may miss a distant server.
+    sight glance() {
+        is_hurried_ = true;
+        auto seen = look(reach::all);
+        is_hurried_ = false;
+        return seen;
+    }
+
+    /// Sends the request once, to this server.
+    answer ask(seen_server const& server, service::cluster_request const& request) const {
+        // A server waits 5 s for a new member to answer. This waits longer, because the server's
+        // refusal is more useful than a timeout.
+        constexpr std::chrono::milliseconds least{10'000};
+        auto const left =
+            std::chrono::duration_cast<std::chrono::milliseconds>(deadline_ - steady::now());
+        return link_.ask(server, request, std::max(left, least));
+    }
+
     /// Sends the request to the leader. If it was certainly not executed, it is repeated for a
     /// while. If it may have been executed, it is never sent again.
     answer at_leader(request_maker const& make, reach wanted = reach::leader) {
@@ -99,20 +117,11 @@ private:
         }
     }
 
-    answer ask(seen_server const& server, service::cluster_request const& request) const {
-        // A server waits 5 s for a new member to answer. This waits longer, because the server's
-        // refusal is more useful than a timeout.
-        constexpr std::chrono::milliseconds least{10'000};
-        auto const left =
-            std::chrono::duration_cast<std::chrono::milliseconds>(deadline_ - steady::now());
-        return link_.ask(server, request, std::max(left, least));
-    }
-
     /// Asks all at once, so that servers that are down cost one timeout together.
     void look_at(std::vector<service::server_address> const& round, bool closely, sight& all) {
         // If the system grants no thread, they are asked one after the other.
         constexpr auto how = std::launch::async | std::launch::deferred;
-        std::chrono::milliseconds const patience{closely ? 900 : 2000};
+        std::chrono::milliseconds const patience{is_hurried_ ? 500 : closely ? 900 : 2000};
         std::vector<std::future<sighting>> pending;
         pending.reserve(round.size());
         for (auto const& at : round)
@@ -198,6 +207,10 @@ private:
             if (s.cluster) reached.push_back(s.id);
         auto next = book_.learned_except(reached);
         std::erase_if(next, [&](auto const& a) { return std::ranges::count(asked, a) != 0; });
+        if (is_hurried_)  // a given address that was silent would cost a second timeout
+            std::erase_if(next, [&](auto const& a) {
+                return std::ranges::count(asked, a.text, &service::server_address::text) != 0;
+            });
         if (wanted == reach::all) return next;
         auto const* const leader = leader_of(all.servers);
         auto const* const informant = informant_of(all.servers);
@@ -243,6 +256,7 @@ private:
     std::string first_member_;  ///< the address from which the book has its cluster
     steady::time_point deadline_;
     steady::time_point look_until_;
+    bool is_hurried_ = false;
 };
 
 /// Adds the store at the new address to a request to replace a member. The server there reports its

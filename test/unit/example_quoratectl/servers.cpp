@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <mutex>
+#include <quoratectl/common/fallback.hpp>
 #include <quoratectl/common/servers.hpp>
 #include <quoratectl/hosts/stop_check.hpp>
 #include <set>
@@ -103,6 +104,36 @@ BOOST_FIXTURE_TEST_CASE(a_request_is_repeated_only_if_it_was_not_executed, netwo
     answers = {answer::kind::done, answer::kind::unknown, answer::kind::try_again};
     BOOST_TEST((change({"n1:1"}, 10).what == answer::kind::unknown));
     BOOST_TEST(asked.size() == 2U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_fallback_is_ordered_at_the_newest_log_that_can_take_it, network) {
+    add_witness();
+    std::map<std::string, answer> replies;
+    link.ask = [&](seen_server const& s, auto const&, auto) {
+        asked.push_back(s.at.text);
+        return replies.at(s.at.text);
+    };
+    auto const order = [&] {
+        asked.clear();
+        quoratectl::servers all{link, {"n1:1"}, {}};
+        return quoratectl::fall_back(all, {}, {7}).text;
+    };
+    answer const behind{.what = answer::kind::refused, .code = "log_behind"};
+    at["n2:1"].members->last = {{5}, {11}};
+    replies = {{"n2:1", {answer::kind::unknown}}};
+    BOOST_TEST(order().ends_with("quoratectl --group 7 system 'majority of (1,2,3)'"));
+    BOOST_TEST(asked == texts{"n2:1"});
+
+    replies = {{"n2:1", {.what = answer::kind::refused, .lacks_route = true}}, {"n3:1", behind}};
+    BOOST_TEST(order().starts_with("node 2 has the newest log, but its release cannot"));
+
+    replies = {{"n2:1", {.what = answer::kind::refused, .code = "no_election_quorum"}},
+               {"n3:1", {answer::kind::done, "done"}}};
+    BOOST_TEST(order() == "done");
+
+    at["n1:1"].members->last = {{5}, {12}};
+    replies = {{"n2:1", behind}};
+    BOOST_TEST(order().starts_with("node 1 has the newest log, but is a witness"));
 }
 
 BOOST_FIXTURE_TEST_CASE(learned_addresses_outlive_the_given_server, network) {

@@ -38,7 +38,8 @@ enum class cluster_verb : std::uint8_t {
     autopilot,  ///< only reads the autopilot's status
     pause,
     resume,
-    rule
+    rule,
+    fall_back  ///< is executed by the node that gets it, even if that does not lead
 };
 
 /// The verb as a route and `quoratectl` have it.
@@ -46,8 +47,8 @@ inline char const* to_string(cluster_verb verb) {
     constexpr char const* names[] = {"members",  "add",    "remove",  "replace",  "promote",
                                      "demote",   "system", "address", "priority", "upgrade",
                                      "transfer", "move",   "zone",    "spare",    "autopilot",
-                                     "pause",    "resume", "rule"};
-    static_assert(std::size(names) == static_cast<std::size_t>(cluster_verb::rule) + 1);
+                                     "pause",    "resume", "rule",    "fall-back"};
+    static_assert(std::size(names) == static_cast<std::size_t>(cluster_verb::fall_back) + 1);
     return names[static_cast<std::size_t>(verb)];
 }
 

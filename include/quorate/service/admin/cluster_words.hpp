@@ -49,6 +49,8 @@ inline constexpr cluster_syntax cluster_words[] = {
      "set the quorum system, such as 'majority of (1,2,3)'"},
     {"RULE", cluster_verb::rule, "[id]...",
      "adopt the program's quorum rule, for the present voters or for these"},
+    {"FALL-BACK", cluster_verb::fall_back, "text",
+     "set the quorum system although only an election quorum answers"},
     {"ADDRESS", cluster_verb::address, "id host:port",
      "change where the other members reach a member"},
     {"PRIORITY", cluster_verb::priority, "id n",
@@ -101,12 +103,13 @@ private:
             return fail("this command does not change the membership, so there is nothing to plan");
         arguments(r);
         r.force = ok() && changes && take("FORCE");
+        if (r.force && r.verb == cluster_verb::fall_back) fail("a fallback cannot be forced");
     }
     void arguments(cluster_request& r) {
         using enum cluster_verb;
         if (r.verb == members || r.verb == upgrade || r.verb == autopilot) return;
         if (pauses_or_resumes(r.verb)) return;
-        if (r.verb == system) return system_text(r);
+        if (r.verb == system || r.verb == fall_back) return system_text(r);
         if (r.verb == rule) return voters(r);
         if (r.verb == transfer && at_ == words_.size()) return;
         r.id = id();

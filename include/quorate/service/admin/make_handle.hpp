@@ -21,6 +21,7 @@
 #include <quorate/node/announced_address.hpp>
 #include <quorate/node/program_version.hpp>
 #include <quorate/service/admin/change_decision.hpp>
+#include <quorate/service/admin/fallback_decision.hpp>
 #include <quorate/service/admin/make_view.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/snapshot_stores/files_or_memory.hpp>
@@ -28,6 +29,9 @@
 #include <string_view>
 #include <utility>
 #include <variant>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// Fills a `node_handle` for one set of policies. This is all that the service layer compiles for
 /// a program's own types.
@@ -79,6 +83,7 @@ private:
             return finish(now.leads ? cluster_answer{} : service::not_leader(status, hints_));
         if (request_.verb == cluster_verb::transfer)
             return transfer(status.state == run_state::running);
+        if (request_.verb == cluster_verb::fall_back) return fall_back(now);
         auto decision =
             decide_change<typename Policies::terms>(request_, now, status, hints_, program_);
         if (auto* const answer = std::get_if<cluster_answer>(&decision))
@@ -103,6 +108,19 @@ private:
         };
         ask_engine<driver::requests::change<quorum>>(engine_, std::move(ended), std::move(c.wanted),
                                                      c.zone_of);
+    }
+    [[gnu::cold]] void fall_back(report const& now) {
+        auto decision = decide_fallback<typename Policies::terms>(request_, now, *view_, hints_);
+        if (auto* const answer = std::get_if<cluster_answer>(&decision))
+            return finish(std::move(*answer));
+        auto& order = std::get<approved_fallback<quorum>>(decision);
+        auto ended = [self = this->shared_from_this(), way_back = std::move(order.way_back)](
+                         error_code ec, change_report const& r) {
+            self->finish(fallback_answer(ec, r, way_back));
+        };
+        ask_engine<driver::requests::change<quorum>>(
+            engine_, std::move(ended), wanted_membership<quorum>{{}, std::move(order.system)},
+            node_id{}, true);
     }
     void transfer(bool is_running) {
         auto ended = [self = this->shared_from_this(), is_running](error_code ec) {
@@ -223,5 +241,7 @@ node_handle handle_of(node<Machine, Policies> const& n, admin_hints const& hints
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -98,6 +98,7 @@ private:
             case cluster_verb::spare: return make_spare(r);
             case cluster_verb::pause:
             case cluster_verb::resume: return pause(r);
+            case cluster_verb::fall_back:  // see `decide_fallback`
             case cluster_verb::autopilot:
             case cluster_verb::members:
             case cluster_verb::transfer: break;

@@ -96,6 +96,16 @@ constexpr route_row change_route(cluster_verb verb, std::string_view path, reque
     return row;
 }
 
+/// The row of a fallback, which cannot be forced.
+constexpr route_row fallback_route() {
+    auto row = change_route(cluster_verb::fall_back, "members/fall-back", {},
+                            "Changes the quorum system although only an election quorum responds. "
+                            "Send it to a voter with the newest log.");
+    row.id = "fall_back";
+    row.fields = {"system,plan,zones,based_on", 1};
+    return row;
+}
+
 /// Every admin port has these routes.
 inline constexpr route_row node_routes[] = {
     {route_scope::port, route_method::get, "/v1/admin/openapi.json", right::read, get_admin_openapi,
@@ -118,6 +128,7 @@ inline constexpr route_row node_routes[] = {
                  "Makes a member a learner. Leader only."),
     change_route(cluster_verb::system, "members/system", {"system", 1},
                  "Changes the quorum system. Leader only."),
+    fallback_route(),
     change_route(cluster_verb::address, "members/address", {"id,address", 2},
                  "Changes a member's peer address. Leader only."),
     change_route(cluster_verb::priority, "members/priority", {"id,priority", 2},

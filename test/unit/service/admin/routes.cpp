@@ -26,10 +26,11 @@ std::string const admin_password = "Basic eDphYWFhYWFhYWFhYWFhYWFhYWFhYWFhYWFhYW
 std::vector<char const*> const read_paths{"/", "/metrics", "/v1/status", "/v1/members",
                                           "/v1/autopilot"};
 std::vector<char const*> const post_paths{
-    "/v1/members/add",     "/v1/members/remove", "/v1/members/replace", "/v1/members/promote",
-    "/v1/members/demote",  "/v1/members/system", "/v1/members/address", "/v1/members/priority",
-    "/v1/members/upgrade", "/v1/leader",         "/v1/snapshots",       "/v1/backups",
-    "/v1/members/zone",    "/v1/members/spare",  "/v1/autopilot/pause", "/v1/autopilot/resume"};
+    "/v1/members/add",      "/v1/members/remove", "/v1/members/replace", "/v1/members/promote",
+    "/v1/members/demote",   "/v1/members/system", "/v1/members/address", "/v1/members/priority",
+    "/v1/members/upgrade",  "/v1/leader",         "/v1/snapshots",       "/v1/backups",
+    "/v1/members/zone",     "/v1/members/spare",  "/v1/autopilot/pause", "/v1/autopilot/resume",
+    "/v1/members/fall-back"};
 
 struct port {
     explicit port(bool has_access_file) {
