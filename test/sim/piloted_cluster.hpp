@@ -428,8 +428,16 @@ private:
             if (!servers.zones[n].empty() && e.placement_of(m.id).zone != servers.zones[n])
                 return concat({"the zone of node ", n, " is not stored"});
         }
+        auto const is_in_lost_site = [&](node_id id) {
+            for (auto const& other : e.members)
+                if (!e.is_voter(other.who) && !is_spare(e, other.who) && !is_intact(other.who) &&
+                    e.placement_of(other.who.id).zone == e.placement_of(id).zone)
+                    return true;
+            return false;
+        };
         for (auto const& m : e.members)
-            if (servers.remove_after != duration{} && is_spare(e, m.who) && !is_intact(m.who))
+            if (servers.remove_after != duration{} && is_spare(e, m.who) && !is_intact(m.who) &&
+                !is_in_lost_site(m.who.id))
                 return concat({"the silent spare ", m.who.id.value, " is not removed"});
         for (auto const n : nodes_in(neighbors))
             if (!is_ready(n) && !is_removed_neighbor(n))

@@ -101,6 +101,13 @@ private:
         return std::ranges::all_of(
             seats_, [&](seat const& s) { return g_.health_of(s) <= seat_health::lagging; });
     }
+    /// Only an operator makes learners, as a fallback does of the voters of a lost site. The way
+    /// back names the old members, so the planner then neither adds voters nor spreads them.
+    bool has_learner() const { return !std::ranges::all_of(seats_, &seat::votes); }
+    /// Whether this is a learner on a lost host that no operator has given up yet.
+    bool awaits_operator(seat const& s) const {
+        return !s.votes && host_of(s).is_lost() && host_of(s).record.state == host_state::active;
+    }
     /// A new catalog must not wait for its own replicas.
     bool is_new_catalog() const { return !g_.all.known.set.is_surveyed; }
     bool can_take(node_id id, host_view const& h) const {
@@ -306,6 +313,10 @@ private:
                }) == 0;
     }
     step replace_failed(seat const& s) const {
+        if (awaits_operator(s))
+            return {step_kind::obstacle, s.who.id,
+                    "is dead, and keeps its learner, as after a fallback; start it again, or give "
+                    "it up with 'quoratectl gone'"};
         if (auto next = replace_safely(s)) return next;
         if (auto next = rebuild(s)) return next;
         auto anywhere = replace_anywhere(s);
@@ -377,6 +388,11 @@ private:
     step grow() const {
         auto const voters = group_view::voters_in(seats_);
         if (!is_majority() || g_.wanted_voters() <= voters) return {};
+        if (has_learner() && g_.leader->vacant->empty())
+            return {step_kind::obstacle,
+                    {},
+                    "it has fewer voters than are wanted, and a learner, as after a fallback; give "
+                    "that a vote with 'quoratectl --group GROUP system', or remove it"};
         auto next = seats_;
         auto const add = [&](std::size_t count, bool witness) {
             return add_seats(g_, next, count, [&](node_id id, host_view const& h) {
@@ -508,7 +524,7 @@ private:
         if (!g_.all.is_calm || !is_majority() ||
             !std::ranges::all_of(seats_, [&](seat const& s) { return works(s); }))
             return {};
-        if (auto next = spread()) return next;
+        if (auto next = has_learner() ? step{} : spread()) return next;
         return g_.is_catalog() ? step{} : spread_leader();
     }
     step update_address(seat const& s) const {

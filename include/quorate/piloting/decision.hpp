@@ -128,12 +128,22 @@ inline std::optional<change> admit(situation const& s, autopilot_options const& 
     return std::nullopt;
 }
 
+/// Whether a learner in this server's zone is silent. After a fallback, such a zone is a lost site,
+/// which only an operator gives up.
+inline bool is_in_lost_site(situation const& s, server const& m) {
+    return !m.zone.empty() && std::ranges::any_of(s.servers, [&](server const& other) {
+        return other.role == server_role::learner && other.health == server_health::silent &&
+               other.zone == m.zone;
+    });
+}
+
 inline std::optional<change> remove_spare(situation const& s, autopilot_options const& o) {
     for (server const& m : s.servers) {
         if (o.remove_after == duration{} || m.role != server_role::spare ||
             m.health != server_health::silent || m.since < o.remove_after ||
             m.retry_in != duration{})
             continue;
+        if (is_in_lost_site(s, m)) continue;
         auto c =
             begin_change(s, autopilot_action::remove,
                          codecs::concat({"remove ", name_of(m), ", a spare, after a silence of ",

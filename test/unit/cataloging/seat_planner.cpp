@@ -23,6 +23,21 @@ BOOST_AUTO_TEST_CASE(a_dead_host_is_replaced_in_its_zone_by_a_steady_host) {
     BOOST_TEST((s.next().kind == step_kind::obstacle));
 }
 
+BOOST_AUTO_TEST_CASE(a_fallback_lasts_until_an_operator_acts) {
+    scene s{"aabb"};
+    s.on(1).seats[2].votes = false;
+    s.host(3).health = host_health::dead;
+    BOOST_TEST(s.next().why().find("keeps its learner") != std::string::npos);
+    s.host(3).health = host_health::working;
+    BOOST_TEST(s.next().why().find("and a learner") != std::string::npos);
+    s.record({group_state::live, base, 2});
+    BOOST_TEST(!s.next());  // without the learner, one voter would leave zone a
+    s.host(3).health = host_health::dead;
+    s.host(3).record.state = host_state::gone;
+    BOOST_REQUIRE(s.planned() == (ids{1, 2, 4}));
+    BOOST_TEST(!s.next().planned.back().votes);
+}
+
 BOOST_AUTO_TEST_CASE(a_wiped_host_gets_its_seat_back_with_its_new_store) {
     scene s{"----"};
     s.wipe(3);

@@ -145,6 +145,15 @@ BOOST_AUTO_TEST_CASE(only_silent_spares_are_removed_and_only_on_request) {
     BOOST_TEST(decision(s, o) == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_site_that_a_fallback_has_left_keeps_its_learners_and_spares) {
+    quorate::autopilot_options const o{.remove_after = 1h};
+    auto s = beside_two({voter(3), silent(learner(4), 2h), silent(spare(5, "w"), 2h), spare(6)});
+    s.servers[3].zone = "w";
+    BOOST_TEST(decision(s, o) == "");
+    s.servers[3].zone = "x";
+    BOOST_TEST(decision(s, o) == "remove 5");
+}
+
 BOOST_AUTO_TEST_CASE(the_most_urgent_change_comes_first) {
     auto s = situation_of(five, {voter(1, "a"), voter(2, "a"), voter(3, "a"), wiped(voter(4, "b")),
                                  dead(voter(5, "c")), wiped(spare(6)), spare(7, "c"),
