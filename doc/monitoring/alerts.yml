@@ -72,6 +72,16 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: the cluster survives less than its servers allow; run quoratectl autopilot"
+      # Only a service that names its rule has this metric.
+      # Remedy: The cluster decides by another quorum system than the program's rule, as after a
+      # [fallback](site_loss.md). Once the servers allow the rule, run `quoratectl rule` with the
+      # IDs of all voters.
+      - alert: QuorateRuleNotInEffect
+        expr: max by (job) (quorate_system_differs_from_rule) == 1
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: "{{ $labels.job }}: the quorum system is not the program's rule; run quoratectl members"
       # Only the leader reports these states. The range keeps an election from restarting the hour.
       # Remedy: If the label `state` is `paused`, run `quoratectl autopilot resume`. If it is
       # `blocked`, `quoratectl autopilot` gives the reason.

@@ -402,7 +402,16 @@ tests:
         values: '0x40 1x29'
       - {series: 'quorate_autopilot_could_survive_more{job="quorate-6"}', values: '1x9 0 1x20'}
       - {series: 'quorate_autopilot_could_survive_more{job="quorate-7"}', values: '1x5 0x25'}
+      - {series: 'quorate_system_differs_from_rule{job="quorate-6", instance="a"}', values: '1x30'}
+      - {series: 'quorate_system_differs_from_rule{job="quorate-6", instance="b"}', values: '0x30'}
+      - {series: 'quorate_system_differs_from_rule{job="quorate-7"}', values: '1x5 0x25'}
     alert_rule_test:
+      - {eval_time: 14m, alertname: QuorateRuleNotInEffect}
+      - eval_time: 16m
+        alertname: QuorateRuleNotInEffect
+        exp_alerts:
+          - exp_labels: {job: quorate-6, severity: ticket}
+            exp_annotations: {summary: "quorate-6: the quorum system is not the program's rule; run quoratectl members"}
       - {eval_time: 14m, alertname: QuorateMarginUnused}
       - eval_time: 16m
         alertname: QuorateMarginUnused

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_PROCESS_SERVE_MAIN_HPP
 #define QUORATE_SERVICE_PROCESS_SERVE_MAIN_HPP
 
+#include <atomic>
 #include <boost/asio/io_context.hpp>
 #include <chrono>
 #include <concepts>
@@ -66,6 +67,10 @@ public:
                      server_options& of_port) {
         auto const& o = process_.options();
         if (program_.configure) program_.configure(of_node, of_port);
+        if (rule_.rule)
+            of_port.more_metrics = [differs = differs_, more = std::move(of_port.more_metrics)] {
+                return rule_metrics(*differs) + (more ? more() : "");
+            };
         auto const warning = settle_entry_size(of_node.entry_bytes_max, entry_bytes_max_,
                                                usual_entry_bytes_, of_node.proposal_bytes_max);
         if (!warning.empty()) process_.log().warn(warning);
@@ -87,7 +92,7 @@ public:
             return piloting::followed_rule(rule, report);
         });
         all.tick = [watcher = std::make_shared<rule_watcher>(
-                        service::make_handle(node_.engine, {}, rule_), process_.log())] {
+                        service::make_handle(node_.engine, {}, rule_), process_.log(), differs_)] {
             watcher->poll();
         };
         return all;
@@ -122,6 +127,8 @@ private:
     served_program<Policies> const& program_;
     quorum_choice<quorum> first_ = program_.first_quorum;
     program_rule<quorum> rule_;
+    /// Whether the cluster decides by another system than the rule.
+    std::shared_ptr<std::atomic<bool>> differs_ = std::make_shared<std::atomic<bool>>(false);
     std::uint64_t entry_bytes_max_;
     std::uint64_t usual_entry_bytes_ = 0;
     any_node<Policies> node_;

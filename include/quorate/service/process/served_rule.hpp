@@ -4,9 +4,11 @@
 #define QUORATE_SERVICE_PROCESS_SERVED_RULE_HPP
 
 #include <algorithm>
+#include <atomic>
 #include <memory>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/observers/exposition.hpp>
 #include <quorate/piloting/rule_follower.hpp>
 #include <quorate/service/admin/node_handle.hpp>
 #include <quorate/service/process/first_quorum.hpp>
@@ -57,12 +59,23 @@ template <class Quorum>
     return {piloting::provisional_majority<Quorum>(ids), no_first_quorum};
 }
 
+/// The metrics of a program that names a rule.
+inline std::string rule_metrics(bool differs) {
+    observers::exposition out;
+    out.gauge("quorate_system_differs_from_rule",
+              "1 if the cluster decides by another quorum system than the program's rule.",
+              differs ? 1 : 0);
+    return out.take();
+}
+
 /// Logs when the cluster does not decide by the program's rule. At the leader, it replaces a
 /// provisional majority once the voters allow the rule. It belongs to the node's thread, and the
 /// log must outlive the node.
 class rule_watcher : public std::enable_shared_from_this<rule_watcher> {
 public:
-    rule_watcher(node_handle node, server_log& log) : node_{std::move(node)}, log_{log} {}
+    /// Keeps `differs` up to date, for `rule_metrics`.
+    rule_watcher(node_handle node, server_log& log, std::shared_ptr<std::atomic<bool>> differs)
+        : node_{std::move(node)}, log_{log}, differs_{std::move(differs)} {}
 
     /// Call it periodically.
     void poll() {
@@ -80,6 +93,7 @@ private:
     void on_members(cluster_answer const& a) {
         if (!a.view || !a.view->committed || !a.view->change.empty()) return;
         auto const& v = *a.view;
+        *differs_ = !v.system_warning.empty();
         if (std::exchange(warning_, v.system_warning) != v.system_warning) {
             if (!warning_.empty()) log_.warn(warning_);
             else if (v.rule == "follows") log_.info("the quorum system follows the program's rule");
@@ -95,6 +109,7 @@ private:
 
     node_handle node_;
     server_log& log_;
+    std::shared_ptr<std::atomic<bool>> differs_;
     std::string warning_;  ///< the last one
     std::string refusal_;  ///< the last one
     bool is_asking_ = false;
