@@ -290,16 +290,20 @@ struct state {
     bool is_falling_back() const {
         return fallback && fallback->at() == fallback_order<typename Rules::quorum>::phase::leading;
     }
+    /// After a pause of the process, an acknowledgement may come before the timer ends the order.
+    bool counts_election_quorums() const {
+        return is_falling_back() && !fallback->has_expired(now);
+    }
     /// Like `voters.commits` and `voters.commit_value`, but a leader that falls back also counts
     /// election quorums (rule: election-quorums-commit). Reads must not use these.
     template <class Pred>
     bool can_commit(Pred pred) const {
-        return voters.commits(pred) || (is_falling_back() && voters.elects(pred));
+        return voters.commits(pred) || (counts_election_quorums() && voters.elects(pred));
     }
     template <class Value>
     std::uint64_t committable(Value value_of) const {
         auto const value = voters.commit_value(value_of);
-        return is_falling_back() ? voters.elect_value(value_of, value) : value;
+        return counts_election_quorums() ? voters.elect_value(value_of, value) : value;
     }
     /// The priority of the member at this position, by the newest configuration.
     std::uint8_t priority(std::size_t position) const {

@@ -43,11 +43,12 @@ struct saved {
     std::string state;
 };
 
-struct test_node {
+template <class Quorum>
+struct basic_node {
     raw_options options;
     std::vector<letter>* wire = nullptr;
     instant const* now = nullptr;
-    std::optional<raw_node<>> raft{};
+    std::optional<raw_node<Quorum>> raft{};
 
     std::map<std::uint64_t, std::string> disk{};
     std::uint64_t synced = 0;
@@ -122,17 +123,19 @@ struct test_node {
     }
     void discard_before(std::uint64_t key) { obsolete_before = key; }
 };
+using test_node = basic_node<majority>;
 
 inline raw_membership<majority> const three{majority::of(1, 2, 3)};
 
-struct cluster {
+template <class Quorum>
+struct basic_cluster {
     instant now;
     std::vector<letter> wire;
-    std::deque<test_node> servers;
+    std::deque<basic_node<Quorum>> servers;
     std::uint64_t last_tag = 1000;
 
     /// Four nodes with empty storage.
-    explicit cluster(raw_options options = {}) {
+    explicit basic_cluster(raw_options options = {}) {
         if (options.cluster.empty()) options.cluster = "test";
         options.retained_entries = 0;
         for (options.id = {1}; options.id.value <= 4; ++options.id.value) {
@@ -141,7 +144,7 @@ struct cluster {
         }
     }
 
-    test_node& operator[](std::uint64_t id) { return servers.at(id - 1); }
+    basic_node<Quorum>& operator[](std::uint64_t id) { return servers.at(id - 1); }
 
     /// Each step delivers the messages, and takes 10 ms.
     void run(int steps = 30) {
@@ -157,7 +160,7 @@ struct cluster {
     }
 
     /// Skips the time for which that node listens first. The request has the tag `last_tag`.
-    void begin_bootstrap(std::uint64_t id, raw_membership<majority> const& members = three) {
+    void begin_bootstrap(std::uint64_t id, raw_membership<Quorum> const& members = three) {
         expect(!(*this)[id].raft->bootstrap(members, last_tag, now), "the bootstrap begins");
         now += (*this)[id].options.core.election_timeout;
     }
@@ -184,6 +187,7 @@ struct cluster {
         run(2);
     }
 };
+using cluster = basic_cluster<majority>;
 
 }  // namespace raw_rig
 
