@@ -6,6 +6,7 @@
     build/clang/bin/spec_cores 1 100 | test/spec/check_trace.py [ACTION...]
 
 In 100 runs or more, each action must occur at least once per ten runs, except for those named.
+Unless order_fallback is named, so must a commit that no commit quorum has stored.
 
 trace.hpp describes the lines. Each line stands for a few actions, so nothing is searched for. A
 wrong choice of actions here could refuse a correct run, but every step passes the guards."""
@@ -20,6 +21,7 @@ from logic import Log, Node, Nodes, Read, Term
 
 Line = tuple[str, list[int]]
 DEFINITIONS = {"run", "node", "entry", "numbers", "commit_quorums", "election_quorums"}
+FALLBACK_COMMIT = "commit by an election quorum"
 
 
 class Checker:
@@ -111,7 +113,18 @@ class Checker:
 
     def on_commit(self, t: Term, e: Log) -> None:
         m = self.m
-        m.do(spec.commit, t, e, self.commit_quorum(t, lambda n: m.prefix(e, m.acked(n, t))))
+        c, holders = m.config(m.leader_log(t)), m.those(lambda n: m.prefix(e, m.acked(n, t)))
+        falls_back = m.falls_back(m.leader(t), t) and m.elects(c, holders)
+        is_ordinary = m.commits(c, holders)
+        m.do(spec.commit, t, e, holders if is_ordinary or falls_back else m.those(lambda n: True))
+        if not is_ordinary:
+            m.taken[FALLBACK_COMMIT] += 1
+
+    def on_order(self, n: Node) -> None:
+        self.m.do(spec.order_fallback, n)
+
+    def on_order_ended(self, n: Node) -> None:
+        self.m.do(spec.end_order, n)
 
     def commit_what_is_stored(self, t: Term) -> None:
         """For a run that shows only the effects of commits: lets the leader commit all it may."""
@@ -226,11 +239,13 @@ def main() -> int:
             print(f"seed {verdict.seed}: refused at {verdict.place}: {verdict.refusal}")
         if verdict.failure:
             print(f"seed {verdict.seed}: the run failed: {verdict.failure}")
-    print(", ".join(f"{taken[action.__name__]} {action.__name__}" for action in spec.ACTIONS))
+    counted = [action.__name__ for action in spec.ACTIONS]
+    if "order_fallback" not in sys.argv[1:]:
+        counted.append(FALLBACK_COMMIT)
+    print(", ".join(f"{taken[name]} {name}" for name in counted))
     print(f"{runs - bad} of {runs} runs follow the specification")
     # Runs in which little happens would pass, too.
-    missing = [action.__name__ for action in spec.ACTIONS if taken[action.__name__] * 10 < runs
-               and action.__name__ not in sys.argv[1:]]
+    missing = [name for name in counted if taken[name] * 10 < runs and name not in sys.argv[1:]]
     if runs >= 100 and missing:
         print(f"too rare: {', '.join(missing)}")
         return 1

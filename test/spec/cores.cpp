@@ -6,8 +6,8 @@
 // Three to nine nodes, some of them witnesses, meet lost, repeated and reordered messages,
 // partitions, crashes, damaged logs and lost disks. Meanwhile they write, read, take snapshots and
 // change between random quorum systems. Odd seeds use sequential terms, and even ones distinct
-// terms. The laws of test/protocol/model are switched off, so that only the specification judges a
-// run.
+// terms. Three seeds in ten have a second run, in which operators order fallbacks. The laws of
+// test/protocol/model are switched off, so that only the specification judges a run.
 
 #include <algorithm>
 #include <cstddef>
@@ -123,10 +123,15 @@ public:
     }
 
     /// Returns false if the output is closed.
-    bool print_run() {
+    bool print_run(bool with_fallbacks) {
         try {
             bootstrap();
-            for (std::size_t i = 0; i < 1000 * nodes_.size(); ++i) step();
+            if (with_fallbacks)
+                for (int round = 0; round < 2; ++round) lose_a_node();
+            for (auto i = (with_fallbacks ? 100 : 1000) * nodes_.size(); i != 0; --i) {
+                step();
+                end_orders();
+            }
         } catch (std::exception const& e) {
             return host_.out.end(e.what());
         }
@@ -274,6 +279,55 @@ private:
         host_.out.line("loss", {host_.out.node(n.self), host_.name(n, disk)});
     }
 
+    /// The cluster changes to committing on all nodes. Then one is cut off, and orders follow.
+    void lose_a_node() {
+        ids voters;
+        for (auto const& n : nodes_)
+            if (!quorate::is_witness(n.self.store)) voters.push_back(n.self.id);
+        auto const count = static_cast<std::uint32_t>(voters.size());
+        auto const strict = *quorate::flexible::make(voters, {count, count / 2 + 1});
+        auto const lost = voters[dice_.below(count)];
+        if (1 < count) std::erase(voters, lost);
+        partition_ = 0;
+        run_calmly(3, [&](node& n) {
+            if (n.core->current_role() == quorate::role::leader)
+                act(n).change(electorate(strict), now_);
+        });
+        partition_ = std::uint64_t{1} << lost.value;
+        run_calmly(4, [&](node& n) { order(n, quorate::majority{voters}); });
+    }
+    /// Lets election timeouts pass with few faults, and calls `f` now and then for a running node.
+    template <class F>
+    void run_calmly(int timeouts, F f) {
+        for (auto const end = now_ + timeouts * options_.election_timeout; now_ < end;
+             end_orders()) {
+            auto& n = any();
+            auto const unsynced = std::ranges::find_if(
+                nodes_, [](node const& other) { return other.core && !other.staged.empty(); });
+            if (!n.core) act(n).restart(options_, now_);
+            else if (dice_.chance(1, 40)) step();
+            else if (!host_.transit.empty()) deliver();
+            else if (unsynced != nodes_.end()) sync(*unsynced, unsynced->staged.size());
+            else if (dice_.chance(1, 4)) f(n);
+            else tick_earliest();
+        }
+    }
+    void order(node& n, model::any_system const& system) {
+        act(n).input({}, [&](auto& core, auto& out) {
+            if (core.fall_back(system, now_, out)) return;
+            host_.out.line("order", {host_.out.node(n.self)});
+            ordered_.push_back(n.self);
+        });
+    }
+    void end_orders() {
+        std::erase_if(ordered_, [&](quorate::member_id who) {
+            auto& n = at(who.id);
+            if (n.self == who && n.core && !n.core->take_fallback_result()) return false;
+            host_.out.line("order_ended", {host_.out.node(who)});
+            return true;
+        });
+    }
+
     /// The voters of a system with their present stores, and now and then a learner.
     model::electorate electorate(model::any_system const& system) {
         model::electorate e{system, {}};
@@ -289,7 +343,8 @@ private:
     std::uint64_t trouble_ = 2 + dice_.below(14);  ///< percent of the idle steps
     quorate::core_options options_;
     quorate::instant now_{};
-    std::uint64_t partition_ = 0;  ///< bit n is the side of node n
+    std::uint64_t partition_ = 0;              ///< bit n is the side of node n
+    std::vector<quorate::member_id> ordered_;  ///< whose fallback order lasts
     std::uint64_t stores_ = 0;
     std::uint64_t reads_ = 0;
 };
@@ -300,7 +355,13 @@ int main(int argc, char** argv) {
     model::laws_left_out::of_each_change = true;
     model::laws_left_out::of_one_node = true;
     return spec::for_each_seed({argv + 1, argv + argc}, [](std::uint64_t seed) {
-        return seed % 2 != 0 ? spec::random_cores<quorate::sequential_terms>{seed}.print_run()
-                             : spec::random_cores<quorate::distinct_terms>{seed}.print_run();
+        auto const print = [seed](bool with_fallbacks) {
+            return seed % 2 != 0 ? spec::random_cores<quorate::sequential_terms>{seed}.print_run(
+                                       with_fallbacks)
+                                 : spec::random_cores<quorate::distinct_terms>{seed}.print_run(
+                                       with_fallbacks);
+        };
+        bool const falls_back = seed % 4 == 1 || seed % 20 == 0;
+        return print(false) && (!falls_back || print(true));
     });
 }

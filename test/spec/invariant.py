@@ -4,12 +4,17 @@
 theorems of spec.py. kernel.py checks both, so a mistake here can only make the proof fail."""
 from collections.abc import Callable
 
-from logic import Log, Node, Term, both, either, implies, no
+from logic import Log, Node, Nodes, Term, both, either, implies, no
 from spec import Model, theorems
 
 
 def lawful(m: Model, c: Log, d: Log) -> bool:
     return both(m.quorums_meet(c, d), m.one_winner(c, d))
+
+
+def decides(m: Model, c: Log, q: Nodes) -> bool:
+    """q meets every election quorum of c and of its neighbors."""
+    return either(m.commits(c, q), both(m.sequential, m.elects(c, q)))
 
 
 def invariant(m: Model) -> dict[str, bool]:
@@ -74,10 +79,12 @@ def invariant(m: Model) -> dict[str, bool]:
             either(prefix(e, m.goal(n, term(e))), disk_keeps(n, e)))),
 
         # Commits.
+        "fallbacks": m.all(lambda n, t: implies(
+            either(m.ordered(n), m.falls_back(n, t)), m.sequential)),
         "commits": m.all(lambda e: implies(m.committed(e), both(
             e != m.root, m.created(e), m.is_config(m.decided_by(e)),
             prefix(m.config(e), m.decided_by(e)), prefix(m.decided_by(e), m.leader_log(term(e))),
-            m.commits(m.decided_by(e), m.holders(e))))),
+            decides(m, m.decided_by(e), m.holders(e))))),
         "holders": m.all(lambda n, e: implies(
             both(m.committed(e), m.member(n, m.holders(e))), has_acked(n, e))),
         "last commits": m.all(lambda t: either(m.last_commit(t) == m.root, both(

@@ -32,9 +32,11 @@ REFUSALS = {
     "read_local": "release_read: read-round-comes-after",
     "any_request_is_a_quorum": "release_read: read-round-comes-after",
     "read_joins_a_sent_request": "release_read: the read has an index",
+    "fallback_with_distinct_terms":
+        "order_fallback: election-quorums-commit: only with sequential terms",
 }
-# A disk and a client take the first two steps. Any leader may take the third, so it is never wrong.
-WITHOUT_MUTANT = {"lose_entries", "begin_read", "report_loss"}
+# A disk and a client take the first two steps. The others have no guard that a core could break.
+WITHOUT_MUTANT = {"lose_entries", "begin_read", "report_loss", "end_order"}
 
 
 def first_refusal(program: str, mutant: str, refusal: str) -> int | None:

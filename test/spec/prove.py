@@ -10,7 +10,7 @@ import time
 from collections.abc import Callable
 
 import spec
-from invariant import invariant, lawful
+from invariant import decides, invariant, lawful
 from kernel import Expression, Fact, Hints, Kernel, NotProved, fresh
 from logic import Log, Nodes, Read, Term, both, either, implies, no
 
@@ -25,6 +25,7 @@ NEEDS = {
     "voters keep": ["acks", "votes keep", "votes", "voters", "leaders"],
     "goals": ["leaders"],
     "goals cover": ["acks", "leaders"],
+    "commits": ["fallbacks"],
     "holders": ["acks"],
     "commits rise": ["last commits", "commits"],
     "changes": ["commits rise"],
@@ -86,18 +87,20 @@ class Proof:
 
     def share_a_node(self, name: str, facts: list[Fact], x: Log, p: Nodes, y: Log,
                      q: Nodes) -> Fact:
-        """The commit quorum p of x's configuration intersects the election quorum q of y's."""
+        """The set p, which decides by x's configuration, meets the election quorum q of y's."""
         m, prove = self.m, self.kernel.prove
         c, d = m.config(x), m.config(y)
         facts = [*self.basics, *facts, self.is_created(c, x), self.is_created(d, y),
                  self.at("changes", c), self.at("changes", d), self.known["completeness"],
                  self.at("commits", m.gate(c)), self.at("commits", m.gate(d))]
         steps = [prove(f"{name}, step {i}", claim, facts) for i, claim in enumerate([
-            both(m.created(x), m.created(y), m.commits(c, p), m.elects(d, q)),
+            both(m.created(x), m.created(y), decides(m, c, p), m.elects(d, q)),
             self.holds_gate(y, c), self.holds_gate(x, d)], 1)]
         return prove(f"{name}, intersection",
                      m.some(lambda n: both(m.member(n, p), m.member(n, q))),
-                     [*steps, self.adjacent.at(x, y), self.axioms["abbreviations"][0].at(c, d)])
+                     [*steps, self.adjacent.at(x, y), self.axioms["abbreviations"][0].at(c, d),
+                      self.axioms["abbreviations"][1].at(c, d),
+                      self.axioms["abbreviations"][1].at(d, c)])
 
     def cannot_miss(self, name: str, facts: list[Fact], e: Log, d: Log, p: Nodes, t: Term, y: Log,
                     q: Nodes) -> list[Fact]:
@@ -142,6 +145,7 @@ class Proof:
     def commit(self, guards: list[Fact], t: Term, e: Log, q: Nodes) -> Hints:
         """Every later leader already holds the entry, by induction over terms."""
         m, at, name = self.m, self.at, "later leaders hold the commit"
+        guards = [*guards, at("fallbacks", m.leader(t), t)]
         held = self.kernel.by_induction(
             name, lambda u: implies(both(m.elected(u), m.before(t, u)),
                                     m.prefix(e, m.log_at_election(u))),

@@ -70,6 +70,10 @@ class Variables:
     leader_log: Callable[[Term], Log]  # in memory
     last_commit: Callable[[Term], Log]  # root until it commits an entry of its own term
 
+    # Fallbacks. An order is never stored, so a crash ends it.
+    ordered: Callable[[Node], bool]  # an operator's order lasts at the node
+    falls_back: Callable[[Node, Term], bool]  # the node has won the term during that order
+
     committed: Callable[[Log], bool]  # a leader has committed this entry by counting replicas
     applied: Callable[[Log], bool]  # some node has known exactly this log to be committed
 
@@ -119,9 +123,9 @@ def initially(m: Model) -> list[bool]:
         m.quorums_meet(m.root, m.root),
         m.one_winner(m.root, m.root),
         m.all(lambda n: both(m.current_term(n) == m.zero, m.log(n) == m.root,
-                             no(m.damaged(n)), no(m.has_blanks(n)))),
+                             no(m.damaged(n)), no(m.has_blanks(n)), no(m.ordered(n)))),
         m.all(lambda n, t: both(no(m.voted(n, t)), m.acked(n, t) == m.root,
-                                no(m.won(n, t)), no(m.has_goal(n, t)))),
+                                no(m.won(n, t)), no(m.has_goal(n, t)), no(m.falls_back(n, t)))),
         m.all(lambda t: both(no(m.elected(t)), m.last_commit(t) == m.root)),
         m.all(lambda e: both(no(m.committed(e)), no(m.applied(e)))),
         m.all(lambda r: both(no(m.begun(r)), no(m.has_index(r)), no(m.released(r)))),
@@ -162,6 +166,7 @@ def become_leader(m: Model, n: Node, t: Term, x: Log, q: Nodes) -> None:
     m.require("promise-after-durable: a quorum has voted", m.everyone(q, supports))
     m.require("newest-log-wins", m.everyone(q, lambda o: m.no_newer(m.log_at_vote(o, t), x)))
     m.assign(m.won, n, t, to=True)
+    m.assign(m.falls_back, n, t, to=m.ordered(n))
     m.assign(m.elected, t, to=True)
     m.assign(m.leader, t, to=n)
     m.assign(m.voters, t, to=q)
@@ -204,13 +209,28 @@ def commit(m: Model, t: Term, e: Log, q: Nodes) -> None:
     m.require("the leader holds the entry", both(m.elected(t), m.prefix(e, m.leader_log(t))))
     m.require("commit-never-falls", no(m.prefix(e, m.last_commit(t))))
     m.require("own-term-commits", m.term(e) == t)
-    m.require("newest-configuration-decides", m.commits(c, q))
+    m.require("newest-configuration-decides",
+              either(m.commits(c, q), both(m.falls_back(m.leader(t), t), m.elects(c, q))))
     m.require("promise-after-durable: a quorum has stored it",
               m.everyone(q, lambda n: m.prefix(e, m.acked(n, t))))
     m.assign(m.committed, e, to=True)
     m.assign(m.last_commit, t, to=e)
     m.assign(m.holders, e, to=q)
     m.assign(m.decided_by, e, to=c)
+
+
+# Fallbacks ----------------------------------------------------------------------------------------
+
+def order_fallback(m: Model, n: Node) -> None:
+    """n accepts an operator's order. If it then wins a term, election quorums commit for it."""
+    m.require("election-quorums-commit: only with sequential terms", m.sequential)
+    m.assign(m.ordered, n, to=True)
+
+
+def end_order(m: Model, n: Node) -> None:
+    """The order has succeeded, failed or expired, or n has crashed."""
+    m.assign(m.ordered, n, to=False)
+    m.assign(m.falls_back, n, to=False)
 
 
 # Every node's log ---------------------------------------------------------------------------------
@@ -322,15 +342,17 @@ def release_read(m: Model, r: Read, q: Nodes) -> None:
 ACTIONS: list[Callable[..., None]] = [
     enter_term, vote, become_leader, append, reconfigure, commit, store, truncate, install_snapshot,
     apply, lose_entries, report_loss, end_repair, begin_read, index_read, confirm_read,
-    release_read]
+    release_read, order_fallback, end_order]
 
 # The proof fails without any one guard (prove.py --without-each-guard), except for the following.
 # These three only say what their action is, and none of them is a rule that the core could drop.
 #
-# Three things that the core does are no guards at all, because the theorems hold without them:
+# Four things that the core does are no guards at all, because the theorems hold without them:
 # - arrived-before-campaign: leader completeness holds whoever campaigns, so a joining node cannot
 #   win by an outdated configuration. This says nothing about logs that a restore or a recovery
 #   from a lost quorum has rewritten.
+# - only-an-order-falls-back, where the leader takes no write and stops at the ordered system: that
+#   keeps a promise of durability, about which the theorems say nothing.
 # - supersets-decide: the core needs it to count, but the proof names each quorum exactly.
 # - lost-log-has-no-vote, where the leader forgets the acknowledgements of a damaged node: the goal
 #   of the repair covers them. The leader must forget them to send the entries again, and so that a

@@ -19,9 +19,9 @@ from concrete import MEMBER_NUMBERS, Configuration, Entry, Refused, Run
 from invariant import invariant
 from kernel import Expression, Fact, Formulas, Kernel, NotProved, fresh
 from logic import Log, Node
-from spec import (append, apply, become_leader, begin_read, commit, confirm_read, end_repair,
-                  enter_term, index_read, install_snapshot, lose_entries, reconfigure, release_read,
-                  report_loss, store, truncate, vote)
+from spec import (append, apply, become_leader, begin_read, commit, confirm_read, end_order,
+                  end_repair, enter_term, index_read, install_snapshot, lose_entries,
+                  order_fallback, reconfigure, release_read, report_loss, store, truncate, vote)
 
 Step: TypeAlias = tuple[Any, ...]  # an action and its arguments
 NODES = [1, 2, 3]
@@ -144,10 +144,27 @@ class Specification(unittest.TestCase):
             m = Example(sequential)
             self.assertEqual(false_axioms(m), [])
             self.assertTrue(all(spec.initially(m)))
-            for step in EXAMPLE:
+            order: list[Step] = [(order_fallback, 1)] if sequential else []
+            for step in [*order, *EXAMPLE, (end_order, 1)]:
                 m.do(*step)
                 self.assertEqual(false_claims(invariant(m) | spec.theorems(m)), [], step)
-            self.assertEqual(set(m.taken), {action.__name__ for action in spec.ACTIONS})
+            self.assertEqual({action.__name__ for action in spec.ACTIONS} - set(m.taken),
+                             set() if sequential else {"order_fallback"})
+
+    def test_a_fallback_with_distinct_terms_can_lose_a_commit(self) -> None:
+        """Each node elects alone, and only all of them commit."""
+        m = Example(sequential=False, ignored="election-quorums-commit: only with sequential terms")
+        m.quorums(m.root).commits = [nodes(*NODES)]
+        m.quorums(m.root).elects = [nodes(n) for n in NODES]
+        self.assertTrue(all(spec.initially(m)))
+        steps: list[Step] = [
+            (order_fallback, 1), (enter_term, 1, A), (vote, 1, 1),
+            (become_leader, 1, A, ROOT, nodes(1)), (append, A, FIRST), (store, 1, FIRST),
+            (commit, A, FIRST, nodes(1)), (enter_term, 2, B), (vote, 2, 2),
+            (become_leader, 2, B, ROOT, nodes(2))]
+        for step in steps:
+            m.do(*step)
+        self.assertEqual(false_claims(spec.theorems(m)), ["leader completeness"])
 
     def test_each_theorem_can_be_false(self) -> None:
         self.assertEqual(set(COUNTEREXAMPLES), set(spec.theorems(Example(True))))
@@ -222,6 +239,23 @@ CORRUPTIONS = [
     ("report 2 2", "report 2 3", "report_loss: the term has a leader"),
     ("report 2 2;", "", "end_repair: lost-log-has-no-vote: the leader knows of the loss")]
 
+# Only all three nodes commit, but node 1 falls back with node 2.
+FALLBACK = """run 1 1 1; node 1 0; node 2 0; node 3 0
+entry 0 1; numbers 1 1 2 2 3 3; commit_quorums 14; election_quorums 6 10 12; entry 0 2
+order 1; disk 1 2 1 0 0 0; disk 2 2 1 0 0 0; win 1 2 0; append 2 1
+disk 1 2 1 1 0 0; disk 2 2 1 1 0 0; commit 2 1; order_ended 1; end"""
+NOT_STORED = "commit: promise-after-durable: a quorum has stored it"
+FALLBACK_CORRUPTIONS = [
+    ("run 1 1 1", "run 1 0 1",
+     "order_fallback: election-quorums-commit: only with sequential terms"),
+    ("order 1;", "", NOT_STORED),
+    ("order 1;", "order 2;", NOT_STORED),
+    ("win 1 2 0", "order_ended 1; win 1 2 0; order 1", NOT_STORED),
+    ("commit 2 1", "order_ended 1; order 1; commit 2 1", NOT_STORED),
+    ("disk 2 2 1 1 0 0;", "", NOT_STORED),
+    ("order_ended 1", "read 1 2; confirm 2 2; arrive 1; answer 1 2",
+     "release_read: read-round-comes-after")]
+
 
 class Traces(unittest.TestCase):
     def judge(self, trace: str) -> str:
@@ -229,10 +263,11 @@ class Traces(unittest.TestCase):
         return verdict.refusal or verdict.failure
 
     def test_each_corruption_is_refused(self) -> None:
-        self.assertEqual(self.judge(TRACE), "")
-        for part, replacement, refusal in CORRUPTIONS:
-            with self.subTest(refusal):
-                self.assertEqual(self.judge(TRACE.replace(part, replacement)), refusal)
+        for trace, corruptions in ((TRACE, CORRUPTIONS), (FALLBACK, FALLBACK_CORRUPTIONS)):
+            self.assertEqual(self.judge(trace), "")
+            for part, replacement, refusal in corruptions:
+                with self.subTest(refusal):
+                    self.assertEqual(self.judge(trace.replace(part, replacement)), refusal)
 
     def test_a_trace_that_breaks_off(self) -> None:
         self.assertEqual(self.judge(TRACE.removesuffix("; end")), "the trace ends within the run")

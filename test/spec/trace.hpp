@@ -32,6 +32,8 @@
 ///     append TERM LOG               the leader's log in memory has grown
 ///     commit TERM LOG               the leader has committed; only if SEES_COMMITS
 ///     apply LOG                     some node's commit index has risen
+///     order NODE                    the node has accepted an order to fall back
+///     order_ended NODE              it has reported the result, or has crashed
 ///     read READ TERM                a client asks a node that is in this term
 ///     request READ NODE             that node asks its leader for the read index
 ///     arrive READ                   the read or its request reaches the leader
