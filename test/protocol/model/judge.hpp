@@ -55,6 +55,15 @@ public:
     /// may stop itself, and a leader can show the votes.
     bool sound = false;
 
+    /// The node has accepted an order to fall back; it has reported the end of that order.
+    void on_order(node const& n, any_system const& system) {
+        on_order_ended(n);
+        orders_.push_back({n.self, n.start, system, {}});
+    }
+    void on_order_ended(node const& n) {
+        std::erase_if(orders_, [&](order const& o) { return o.who == n.self; });
+    }
+
     /// As a message leaves.
     static void check_promise(node const& from, quorate::message const& m) {
         hold(from, laws::promise_is_durable(
@@ -181,7 +190,15 @@ public:
     }
 
 private:
+    struct order {
+        quorate::member_id who;
+        quorate::start_number start;
+        any_system system;
+        quorate::term won;  ///< the term that the node has won since the order
+    };
+
     std::map<quorate::term, laws::reign> leaders_;
+    std::vector<order> orders_;
 
     quorate::member_id newest_leader() const { return leaders_.rbegin()->second.who; }
     static node const* find(nodes const& all, quorate::node_id id) {
@@ -199,6 +216,8 @@ private:
         auto const [known, is_new] = leaders_.try_emplace(term, now);
         if (auto const why = laws::one_leader(term, known->second, now); !why.empty()) broken(why);
         if (!is_new) return;
+        for (order& o : orders_)
+            if (o.who == n.self && o.start == n.start) o.won = term;
         if (sound) check_elected(all, n);
         if (!laws_left_out::of_loss)
             hold(n, laws::leader_is_complete(committed, term, n.written.log));
@@ -235,14 +254,35 @@ private:
         }
         if (leading && !laws_left_out::of_loss) check_later_leaders(all, n, commit);
     }
+    /// Whether an election quorum may commit this entry (rule: only-an-order-falls-back). The
+    /// leader's own entries up to there have no command, and none follows the ordered system.
+    bool may_fall_back(node const& n, quorate::log_index at) const {
+        auto const o = std::ranges::find(orders_, n.self, &order::who);
+        auto const term = n.core->current_term();
+        if (!Terms::elections_must_meet || o == orders_.end() || o->won != term) return false;
+        for (std::size_t i = 0; i < at.value; ++i) {
+            auto const& e = n.written.log[i];
+            if (e.term != term) continue;
+            auto const* const c = e.configuration.get();
+            bool const is_ordered = c && !c->target && c->current.quorum == o->system;
+            if (e.command != held_command::none || (is_ordered && i + 1 < at.value)) return false;
+        }
+        return true;
+    }
+    /// O5: the disks of a commit quorum of `c` hold this entry of the leader.
+    void check_stored(nodes const& all, node const& n, configuration const& c,
+                      quorate::log_index at) const {
+        auto const decides = [&](auto held) {
+            return rule{c}.commits(held) || (may_fall_back(n, at) && rule{c}.elects(held));
+        };
+        hold(n, laws::commit_is_durable(at, decides, holds(all, *n.written.at(at), at)));
+    }
     /// O5, by the last configuration appended.
-    static void check_durable(nodes const& all, node const& n, quorate::log_index commit) {
+    void check_durable(nodes const& all, node const& n, quorate::log_index commit) const {
         hold(n, laws::counts_own_term(n.core->current_term(), n.written.id_at(commit)));
         auto const* c = n.core->configuration();
         if (!c) broken(n.name() + " commits without a configuration");
-        hold(n, laws::commit_is_durable(
-                    commit, [&](auto held) { return rule{*c}.commits(held); },
-                    holds(all, *n.written.at(commit), commit)));
+        check_stored(all, n, *c, commit);
     }
     static void check_command(nodes const& all, node const& leader, quorate::log_index at) {
         auto const& entry = *leader.written.at(at);
@@ -263,10 +303,7 @@ private:
         auto const& log = n.written.log;
         hold(n, laws::one_change_of_each(committed, log, at));
         if (!leading || at.value <= committed.size()) return;
-        auto const& change = log[at.value - 1];
-        hold(n, laws::commit_is_durable(
-                    at, [&](auto held) { return rule{*change.configuration}.commits(held); },
-                    holds(all, change, at)));
+        check_stored(all, n, *log[at.value - 1].configuration, at);
     }
     static void check_later_leaders(nodes const& all, node const& n, quorate::log_index commit) {
         for (auto const* other : all)

@@ -170,6 +170,14 @@ public:
     quorate::failure change(node& n, model::electorate const& next) {
         return act(n).change(next, time_of(n));
     }
+    quorate::failure fall_back(node& n, any_system const& system) {
+        quorate::failure bad;
+        act(n).input({}, [&](auto& core, auto& out) {
+            bad = core.fall_back(system, time_of(n), out);
+            if (!bad) law.on_order(n, system);
+        });
+        return bad;
+    }
     /// A quorum system, with the stores that the nodes of that name are now, and with learners.
     model::electorate electorate(any_system const& q,
                                  std::multiset<quorate::node_id> learners = {}) {
@@ -317,6 +325,10 @@ public:
         if (was_exposed != n.is_exposed && n.role == quorate::role::leader)
             report(
                 [&] { return "  " + n.name() + (was_exposed ? " is protected" : " is exposed"); });
+        if (auto const result = n.core->take_fallback_result()) {
+            law.on_order_ended(n);
+            report([&] { return "  " + n.name() + " fallback ends: " + text(result->code); });
+        }
         if (n.commit == c.commit()) return;
         n.commit = c.commit();
         report([&] { return "  " + n.name() + " commit " + text(n.commit); });

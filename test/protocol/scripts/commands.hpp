@@ -63,6 +63,7 @@ private:
             entry{"read", &commands::read},
             entry{"transfer", &commands::transfer},
             entry{"change", &commands::change},
+            entry{"fall-back", &commands::fall_back},
             entry{"unreachable", &commands::unreachable},
             entry{"hung-up", &commands::hung_up},
             entry{"down", &commands::down},
@@ -193,6 +194,13 @@ private:
         }
         auto const bad = world_.change(n, next);
         if (bad) world_.report("  refused: " + text(bad.code) + ": " + bad.text);
+    }
+    void fall_back(words& w) {
+        auto& n = next_running(w);
+        auto const q =
+            read_lease(w, read_system(w, world_.configuration()->current.quorum), world_.options);
+        if (!q) throw error{"that is no quorum system of this kind"};
+        if (auto const bad = world_.fall_back(n, *q)) world_.report("  refused: " + text(bad.code));
     }
     void unreachable(words& w) {
         auto& n = next_running(w);
