@@ -274,6 +274,7 @@ include(released/tests.cmake)
 # --- test/run --rest: searches, compiled by g++ with optimization ---------------------------------
 quorate_stage(optimized)
 quorate_suite(simulation 1800 sim EXCEPT ${elsewhere} ${simulating} LINK quorate_sim)
+quorate_suite(leased_fallbacks 1800 LONG sim_long ${simulating})
 quorate_suite(crash 600 library/crash EXCEPT ${elsewhere} OPTIMIZED)
 quorate_suite(cores 300 LONG protocol/cores OPTIMIZED)
 quorate_check(conformance 120 LONG <conformance> SAYS "state machine: problems found

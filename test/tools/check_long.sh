@@ -85,13 +85,14 @@ catalogs() { # crashes the catalog's leader at every step
 }
 run_simulation() { # 110: twenty times as many seeds, all different from those of CI
     built gcc-release simulate && check test/tools/traces.sh build/gcc-release/bin/simulate
-    built demo simulation cores simulate || return
+    built demo simulation cores simulate leased_fallbacks || return
     check side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
     check side_by_side catalogs 1000001 -- catalogs 2000001
     check env QUORATE_FIRST_SEED=5 QUORATE_SEEDS=$((5 * long_seeds)) $demo/simulation \
         -t sim_catalog_space
     check env QUORATE_LONG=1 $demo/simulation -t 'sim_existing_stores/*every_step'
     check env QUORATE_LONG=1 $demo/cores
+    check env QUORATE_FIRST_SEED=2001 QUORATE_SEEDS=$((long_seeds / 2)) $demo/leased_fallbacks
     check $demo/simulate --sessions --witnesses --first 2001 --seeds $((long_seeds / 20))
     check $demo/simulate --fleet --witnesses --first 1001 --seeds $((long_seeds / 80))
     check side_by_side fleets 1001 -- fleets $((1001 + long_seeds / 8))
@@ -105,8 +106,11 @@ run_exhaustive() { # 110: all interleavings within larger bounds
 }
 
 traces_of_cores() { follows_spec $demo/spec_cores "$1" 10000; } # traces_of_cores FIRST_SEED
-traces_of_nodes() { follows_spec $demo/spec_nodes "$1" 500 {begin,index,confirm,release}_read; }
-run_proof() { # 45: the proof with other seeds and without each guard, and 21,000 traces
+traces_of_nodes() { # traces_of_nodes FIRST_SEED
+    follows_spec $demo/spec_nodes "$1" 500 {begin,index,confirm,release}_read order_fallback \
+        end_order
+}
+run_proof() { # 45: the proof with other seeds and without each guard, and 27,000 traces
     local seed
     for seed in 1 2 3 4 5 6 7 8; do check test/spec/run --seed $seed; done
     check test/spec/run --without-each-guard --steps 2000000
@@ -117,7 +121,7 @@ run_proof() { # 45: the proof with other seeds and without each guard, and 21,00
 raw_seeds() { QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) $demo/raw_runs; }
 raw_traces() { # raw_traces FIRST_SEED
     follows_spec $demo/raw_runs "$1" 1000 {begin,index,confirm,release}_read lose_entries \
-        report_loss end_repair
+        report_loss end_repair order_fallback end_order
 }
 run_raw_nodes() { # 10: raw nodes with 20,000 seeds, and the traces of 2,000 more
     built demo raw_runs || return

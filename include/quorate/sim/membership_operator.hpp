@@ -13,12 +13,14 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <quorate/codecs/writer.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/wanted.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/shared_bytes.hpp>
 #include <quorate/sim/decision_rule.hpp>
 #include <quorate/sim/network.hpp>
 #include <quorate/sim/random.hpp>
@@ -103,9 +105,37 @@ public:
                                            boost::asio::bind_cancellation_slot(slot, ended));
         return true;
     }
+    /// Orders node n, which must be alive, to fall back to `q`. Then `told(ec, report)` is called,
+    /// unless the process dies first. False if that node has an order already, or if some of the
+    /// voters cannot vote; then nothing was ordered.
+    template <class System, class Told>
+    bool fall_back(std::size_t n, System const& system, Told told) {
+        using quorum = typename Cluster::quorum_type;
+        quorum const q = system;
+        if (c_.oracle().fallbacks.has_order(n)) return false;
+        membership::configuration<quorum> leads_to{{q, {}}, std::nullopt};
+        for (std::size_t i = 1; i <= c_.size(); ++i) {
+            if (std::ranges::find(q.members(), node_id{i}) == q.members().end()) continue;
+            auto const who = c_.oracle().identity(i);
+            if (c_.rotten(i) || !who.store || is_another(n, who)) return false;
+            leads_to.current.members.push_back({who, network::address_of(i)});
+        }
+        auto const number = ++last_;
+        asked_.emplace(number, asked{n, rule_of(leads_to), false, nullptr});
+        c_.oracle().fallbacks.on_order(n, {encoded(q), &system_of<quorum>});
+        c_.node(n).async_fall_back(
+            q, [this, n, number, told](error_code ec, change_report const& report) {
+                c_.world().fold(number + static_cast<std::uint64_t>(ec.value()));
+                end_order(n);
+                on_end(number, ec, report);
+                told(ec, report);
+            });
+        return true;
+    }
     /// The process of node n ended. What it had appended stands in its log; what it had not
     /// appended never will.
     void on_end_of_run(std::size_t n) {
+        end_order(n);
         counts_.unknown += std::erase_if(asked_, [n](auto const& a) { return a.second.node == n; });
     }
     /// Asks node n by which configuration it decides.
@@ -156,6 +186,21 @@ private:
         std::unique_ptr<boost::asio::cancellation_signal> stop;
     };
 
+    template <class Quorum>
+    static shared_bytes encoded(Quorum const& q) {
+        writer out;
+        quorums::encode_quorum(out, q);
+        return shared_bytes::copy_of(out.view());
+    }
+    template <class Quorum>
+    static shared_bytes system_of(bytes_view configuration) {
+        auto const c = membership::decode_configuration<Quorum>(
+            configuration, Cluster::policies_type::terms::name);
+        return c && !c->target ? encoded(c->current.quorum) : shared_bytes{};
+    }
+    void end_order(std::size_t n) {
+        c_.oracle().fallbacks.on_order_ended(n, c_.oracle().at(n).staged().log.size());
+    }
     void cancel_after(duration d, std::uint64_t number) {
         c_.world().after(d, nullptr, [this, number] {
             auto const a = asked_.find(number);

@@ -14,6 +14,7 @@
 #include <quorate/quorum_system.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/sim/decision_rule.hpp>
+#include <quorate/sim/fallback_law.hpp>
 #include <quorate/sim/shadow.hpp>
 #include <quorate/sim/time_law.hpp>
 #include <quorate/sim/violation.hpp>
@@ -439,6 +440,8 @@ public:
     repair_counts repairs;
     lost_logs lost;
     witness_counts witness_members;
+    fallback_law fallbacks;
+    std::uint64_t fallback_commits = 0;  ///< commits that only an election quorum had stored
     /// False if the nodes run another machine than a `ledger`, so their commands have no numbers.
     bool has_ledger = true;
 
@@ -463,6 +466,13 @@ private:
             return (has && disk[index - 1] == log[index - 1]) ||
                    lost.held(m, index, log[index - 1]);
         };
+    }
+
+    /// Whether a fallback lets an election quorum of `rule` commit this entry, and one stores it.
+    bool is_stored_for_fallback(decision_rule const& rule, std::vector<stamp> const& log,
+                                std::size_t index) const {
+        auto const is_stored = [&](std::size_t i) { return rule.elects(holds(log, i)); };
+        return elections_must_meet_ && fallbacks.allows(log, index, is_stored);
     }
 
     /// `last`: where the log of the witness ends after this operation.
@@ -503,6 +513,9 @@ private:
         auto const [known, fresh] =
             entries_.emplace(std::pair{i, log[i].term}, known_entry{now.entry, now.before});
         if (fresh) known->second.appended = this->now();
+        if (fresh && now.before != log[i].term) fallbacks.on_elected(node, {log[i].term, at});
+        if (fresh && log[i].configuration != 0 && fallbacks.has_order(node))
+            fallbacks.on_configuration(node, at, known_.last_payload());
         auto const& first = known->second;
         if (!fresh) judge(node, "O2", laws::one_entry(at, {first.entry, first.before}, now));
     }
@@ -544,7 +557,9 @@ private:
         if (!leads || next == s.configurations.begin()) return;
         auto const before = *std::prev(next);
         auto const& last = known_[s.log[before - 1].configuration].now;
-        auto const is_committed = [&](std::size_t i) { return last.commits(holds(s.log, i)); };
+        auto const is_committed = [&](std::size_t i) {
+            return last.commits(holds(s.log, i)) || is_stored_for_fallback(last, s.log, i);
+        };
         auto const own = static_cast<std::size_t>(
             std::ranges::find(s.log, s.ballot.term, &stamp::term) - s.log.begin() + 1);
         judge(node, "O9",
@@ -602,7 +617,9 @@ private:
             auto const has_it = holds(committed_.entries, i.value);
             why = laws::commit_is_durable(
                 i, [&](auto held) { return rule.commits(held); }, has_it);
-            if (why.empty()) {
+            bool const falls_back = !why.empty() && is_stored_for_fallback(rule, s.log, i.value);
+            if (falls_back) ++fallback_commits;
+            if (why.empty() || falls_back) {
                 if (std::ranges::none_of(rule.voters,
                                          [&](member_id m) { return is_server(m) && has_it(m); }))
                     fail_at(node, "O28: commits entry " + laws::text(i) +
