@@ -77,6 +77,19 @@ inline std::string why_not_ordered(seen_server const& s) {
            "and its directory, and repeat this command";
 }
 
+/// A line that names the voters of this system that do not respond; empty if all do.
+inline std::string silent_voters_warning(std::string const& text, sight const& seen) {
+    quorate::threshold_tree system;
+    quorate::letter_names names;
+    if (quorate::threshold_tree::parse(text, names, system)) return "";
+    std::vector<node_id> silent;
+    for (node_id const id : system.members())
+        if (std::ranges::count(seen.servers, id, &seen_server::id) == 0) silent.push_back(id);
+    if (silent.empty()) return "";
+    return "WARNING: the voters " + quorate::membership::ids_text(silent) +
+           " of the new system have not responded, so it survives fewer failures, or cannot work\n";
+}
+
 /// How an order ended for the servers of one survey.
 struct fallback_attempt {
     answer last;
@@ -107,6 +120,7 @@ inline fallback_attempt order_fallback(servers const& all, sight const& seen,
         }
         bool const is_behind = !too_few && s.members->last < voters.front().members->last;
         if (a.code == "log_behind" && is_behind) a.text = why_not_ordered(voters.front());
+        if (a.what == done) a.text.insert(0, silent_voters_warning(request.system, seen));
         if (a.what == done && request.plan) {
             if (is_behind) a.text += "WARNING: " + why_not_ordered(voters.front()) + "\n";
             a.text += node_name(s.id) + " would get the order. It refuses unless the voters that " +

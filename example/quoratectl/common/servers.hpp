@@ -247,8 +247,9 @@ private:
             notes += "\n" + waiting;
         return "no leader is known to the servers that respond (" +
                std::to_string(seen.servers.size()) +
-               "); a quorum of the members must be running and able to reach each other" + missing +
-               notes;
+               "); a quorum of the members must be running and able to reach each other (if a site "
+               "is lost, see doc/site_loss.md)" +
+               missing + notes;
     }
 
     server_link const& link_;

@@ -103,6 +103,7 @@ template <class Terms, class Quorum>
     switch (auto const code = code_of(ec)) {
         case errc::ok: return {done, code, what + ". " + way_back, report.index};
         case errc::outcome_unknown: return {unknown, code, what + ". " + way_back};
+        case errc::quorum_in_reach: return {refused, code, what + ", with the command 'system'"};
         case errc::change_in_progress:
         case errc::no_configuration:
         case errc::not_running:
