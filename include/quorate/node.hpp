@@ -336,10 +336,11 @@ public:
     /// Completes when `system` is in effect, also if it was before. A member counts as lost after
     /// half an election timeout. Signature: void(error_code, change_report).
     ///
-    /// Errors after which the system is as before: quorum_in_reach, no_election_quorum, log_behind,
-    /// node_not_found (`system` needs a silent member), configuration_invalid (also with distinct
-    /// terms), catch_up_failed, change_in_progress, no_configuration, timed_out, not_running,
-    /// cancelled. outcome_unknown: a later leader may finish the change; the call can be repeated.
+    /// Errors after which nothing was appended: quorum_in_reach, no_election_quorum, log_behind,
+    /// node_not_found (`system` needs a silent member), change_in_progress, no_configuration,
+    /// timed_out, not_running, cancelled. configuration_invalid (also with distinct terms) and
+    /// catch_up_failed: `system` is not in effect, but a change that the log had may have ended.
+    /// outcome_unknown: a later leader may finish the change; the call can be repeated.
     ///
     /// Cancellation: `cancelled` until this node is elected, and then as for a membership change.
     template <class Token = default_token>

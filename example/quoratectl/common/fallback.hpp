@@ -48,8 +48,11 @@ inline std::string recovery_text(std::vector<seen_server> const& voters) {
         std::ranges::any_of(voters, [](seen_server const& s) { return s.members->committed; });
     quorate::threshold_tree system;
     quorate::letter_names names;
-    if (!is_settled || quorate::threshold_tree::parse(view.system, names, system))
-        return membership::recovery_advice("");
+    if (!is_settled) return membership::recovery_advice("");
+    if (quorate::threshold_tree::parse(view.system, names, system))
+        return "A silent site may have fallen back, so it must be known to be stopped or "
+               "destroyed. The report of --recover-lost-quorum names the logs to compare, and says "
+               "whether writes can be lost.";
     auto const seats = [&](auto holds) { return quorate::slots_where(system, holds); };
     auto const all = seats([](node_id) { return true; });
     auto const witnesses =
@@ -110,9 +113,12 @@ inline fallback_attempt order_fallback(servers const& all, sight const& seen,
                 false};
     }
     std::optional<answer> too_few;
+    std::optional<answer> outvoted;  // that server may be repairing its log
+    bool has_old_server = false;
     for (seen_server const& s : voters) {
         if (s.is_witness()) continue;
         auto a = all.ask(s, request);
+        has_old_server = has_old_server || a.lacks_route;
         if (a.lacks_route) continue;
         if (a.code == "no_election_quorum") {
             if (!too_few) too_few = std::move(a);
@@ -120,6 +126,11 @@ inline fallback_attempt order_fallback(servers const& all, sight const& seen,
         }
         bool const is_behind = !too_few && s.members->last < voters.front().members->last;
         if (a.code == "log_behind" && is_behind) a.text = why_not_ordered(voters.front());
+        if (a.code == "log_behind") {
+            if (!outvoted) outvoted = std::move(a);
+            if (is_behind) break;
+            continue;
+        }
         if (a.what == done) a.text.insert(0, silent_voters_warning(request.system, seen));
         if (a.what == done && request.plan) {
             if (is_behind) a.text += "WARNING: " + why_not_ordered(voters.front()) + "\n";
@@ -128,9 +139,9 @@ inline fallback_attempt order_fallback(servers const& all, sight const& seen,
         }
         if (a.what == unknown && a.code.empty())
             a.text += "; repeat this command. " + service::way_back_text(*s.members, group);
-        bool const is_final = a.code != "log_behind";
-        return {std::move(a), is_final};
+        return {std::move(a)};
     }
+    if (outvoted) return {std::move(*outvoted), false};
     if (!too_few) return {{refused, why_not_ordered(voters.front())}, false};
     std::vector<node_id> ids(voters.size());
     std::ranges::transform(voters, ids.begin(), &seen_server::id);
@@ -139,6 +150,11 @@ inline fallback_attempt order_fallback(servers const& all, sight const& seen,
                     " respond, but they reach no election quorum, so nothing was done. Start more "
                     "servers if you can, or else recover the lost quorum (doc/site_loss.md).\n" +
                     recovery_text(voters);
+    if (has_old_server)
+        too_few->text.insert(
+            0,
+            "Some servers are too old to be asked. If they are on the other side of a partition, "
+            "restart one with the new program, and repeat this command.\n");
     return {std::move(*too_few), false};
 }
 

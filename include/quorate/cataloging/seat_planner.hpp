@@ -102,7 +102,7 @@ private:
             seats_, [&](seat const& s) { return g_.health_of(s) <= seat_health::lagging; });
     }
     /// Only an operator makes learners, as a fallback does of the voters of a lost site. The way
-    /// back names the old members, so the planner then neither adds voters nor spreads them.
+    /// back names the old members, so the planner does not add, remove or spread voters.
     bool has_learner() const { return !std::ranges::all_of(seats_, &seat::votes); }
     /// Whether this is a learner on a lost host that no operator has given up yet.
     bool awaits_operator(seat const& s) const {
@@ -451,6 +451,7 @@ private:
         if (!is_majority() || !g_.record->is_exact || !g_.is_quiet ||
             group_view::voters_in(seats_) <= g_.wanted_voters() || !is_steady())
             return {};
+        if (has_learner()) return {};
         auto const& worst = *std::ranges::max_element(seats_, {}, [&](seat const& s) {
             auto const& h = host_of(s);
             return std::tuple{s.votes,        !works(s),       s.witness,

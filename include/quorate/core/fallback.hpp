@@ -35,9 +35,15 @@
 namespace quorate::inline v1::core {
 
 template <class Rules>
-bool has_fallback_system(state<Rules> const& s) {
+bool has_system(state<Rules> const& s, typename Rules::quorum const& system) {
     auto const& c = s.log.configuration()->value;
-    return !c.target && !*c.current.sole_voter && c.current.quorum == s.fallback->system();
+    return !c.target && !*c.current.sole_voter && c.current.quorum == system;
+}
+
+/// A node that cannot lead can still find out that the system is in effect already.
+template <class Rules>
+bool may_take_order(state<Rules> const& s, typename Rules::quorum const& system) {
+    return s.may_campaign() || (s.may_ask() && has_system(s, system));
 }
 
 /// See raft::fall_back().
@@ -48,7 +54,7 @@ template <class Rules>
         return {errc::change_in_progress, "fall back: this node is falling back already; wait"};
     auto const* const newest = s.log.configuration();
     if (!newest) return {errc::no_configuration, "fall back: this node knows no members yet"};
-    if (!s.may_campaign())
+    if (!may_take_order(s, system))
         return {errc::log_behind,
                 "fall back: this node cannot lead, because it is a witness, has no vote or lacks "
                 "entries; give the order to a voting server with the newest log"};
@@ -79,17 +85,18 @@ template <class Rules>
     for (membership::member const& m : next.members)  // a new voter must catch up first
         suffice =
             suffice && (has_answered(s, m.who) || now.is_voter(m.who) || !next.is_voter(m.who));
-    bool const is_stored = has_fallback_system(s);
+    bool const is_stored = has_system(s, s.fallback->system());
     bool const could_commit = s.voters.commits(answers);
-    return {.is_in_effect = is_stored && could_commit && s.voters_from <= s.commit &&
-                            follows_a_living_leader(s, {}),
+    bool const has_leader = follows_a_living_leader(s, {});
+    return {.is_in_effect = is_stored && could_commit && s.voters_from <= s.commit && has_leader,
             .could_elect = s.voters.elects(answers),
             .could_commit = could_commit,
             .is_stored = is_stored,
             .suffice = suffice,
             .would_vote = s.voters.elects([&](std::size_t at) {
                 return s.is_self(at) || s.fallback->answer_of(members[at]).value_or(false);
-            })};
+            }),
+            .has_leader = has_leader};
 }
 
 /// The error of a step that refuses the order.
@@ -109,16 +116,17 @@ template <class Rules>
         case fallback_step::refuse_no_election_quorum:
             return refuse(errc::no_election_quorum,
                           "but they are no election quorum; start more servers. The silent ones "
-                          "may have fallen back, so only if they are known to be stopped or "
-                          "destroyed, stop these members, compare their logs, and recover the "
-                          "lost quorum at the best one");
+                          "may have fallen back, so recover the lost quorum only if they are known "
+                          "to be stopped or destroyed. The report of a recovery names the logs to "
+                          "compare, and says whether writes can be lost");
         case fallback_step::refuse_needs_silent_member:
             return refuse(errc::node_not_found,
                           "but the new system needs another one; choose a system of those members");
         case fallback_step::refuse_log_behind:
-            return refuse(errc::log_behind,
-                          "but too few would vote for this node: another has a newer log, or they "
-                          "still have a leader; give the order to a server with the newest log");
+            return refuse(
+                errc::log_behind,
+                "but too few would vote for this node: another has a newer log, is repairing its "
+                "log, or still has a leader; give the order to a server with the newest log");
         default: return refuse(errc::timed_out, "but they have elected no leader in time; retry");
     }
 }
@@ -145,9 +153,9 @@ void note_fallback_answer(state<Rules>& s, message const& m) {
 template <class Rules>
 [[gnu::cold]] void seek_election(state<Rules>& s, effects& out) {
     auto& order = *s.fallback;
-    bool const may_lead = s.may_campaign();
+    bool const may_go_on = may_take_order(s, order.system());
     auto const step =
-        may_lead ? order.decide(gather_facts(s), s.now) : fallback_step::refuse_log_behind;
+        may_go_on ? order.decide(gather_facts(s), s.now) : fallback_step::refuse_log_behind;
     if (step == fallback_step::succeed) return end_fallback(s, {}, out);
     if (step != fallback_step::wait && step != fallback_step::campaign)
         return end_fallback(s, refusal_of(s, step), out);
@@ -171,7 +179,7 @@ template <class Rules>
 [[gnu::cold]] void lead_to_system(state<Rules>& s, leader& l, effects& out) {
     auto& order = *s.fallback;
     bool const is_settled = std::max(l.blank, s.voters_from) <= s.commit;
-    if (is_settled && has_fallback_system(s)) return end_fallback(s, {}, out);
+    if (is_settled && has_system(s, s.fallback->system())) return end_fallback(s, {}, out);
     if (order.has_expired(s.now))
         return end_fallback(s,
                             {errc::outcome_unknown,
@@ -185,8 +193,8 @@ template <class Rules>
     if (order.has_begun_change())
         return end_fallback(s,
                             {errc::catch_up_failed,
-                             "fall back: a new voter has not caught up, so the system is as "
-                             "before; choose a system without it"},
+                             "fall back: a new voter has not caught up, so the new system is not "
+                             "in effect; choose one without that voter"},
                             out);
     auto bad = begin_change(s, l, with_system(c.current, order.system()), {}, out);
     l.change_asked = false;  // the order reports the end

@@ -19,7 +19,7 @@
 namespace quorate::inline v1::core {
 
 /// What a node that was ordered to fall back has found out. Each fact is about the members that
-/// have answered it since the order.
+/// have answered it within about two election timeouts.
 struct fallback_facts {
     bool is_in_effect = false;  ///< the wanted system is committed, and a leader is alive
     bool could_elect = false;   ///< they are an election quorum
@@ -27,6 +27,7 @@ struct fallback_facts {
     bool is_stored = false;     ///< the wanted system is the newest configuration already
     bool suffice = false;  ///< they commit and elect in the wanted system, and have its new voters
     bool would_vote = false;  ///< those that would vote for this node are an election quorum
+    bool has_leader = false;  ///< this node leads, or has heard a leader within an election timeout
 };
 
 /// What that node does next.
@@ -60,8 +61,11 @@ public:
         : system_{std::move(system)},
           ask_at_{now},
           silent_from_{now + options.election_timeout / 2},
+          leader_proven_from_{now + options.election_timeout},
           refused_from_{now + refusal_timeouts * options.election_timeout},
-          expires_{now + order_timeouts * options.election_timeout + lease_wait} {}
+          expires_{now + order_timeouts * options.election_timeout + lease_wait},
+          answer_lifetime_{static_cast<std::uint64_t>(2 * options.election_timeout /
+                                                      options.heartbeat_interval)} {}
 
     Quorum const& system() const { return system_; }
     phase at() const { return phase_; }
@@ -78,11 +82,14 @@ public:
     bool take_question(instant now, duration pause) {
         if (now < ask_at_) return false;
         ask_at_ = now + pause;
+        ++questions_;
+        std::erase_if(answers_,
+                      [&](answer const& a) { return a.question + answer_lifetime_ < questions_; });
         return true;
     }
     void note_answer(member_id who, bool would_vote) {
         std::erase_if(answers_, [&](answer const& a) { return a.who == who; });
-        answers_.push_back({who, would_vote});
+        answers_.push_back({who, would_vote, questions_});
     }
     /// Whether that member would vote for this node; nothing if it has not answered.
     std::optional<bool> answer_of(member_id who) const {
@@ -99,6 +106,9 @@ public:
         // An ordinary leader will commit a system that an earlier attempt has stored.
         if (f.could_elect && f.could_commit) return f.is_stored ? wait : refuse_not_needed;
         if (now < silent_from_) return wait;
+        // A leader needs no election quorum. One that was heard before the order may have died.
+        if (f.could_commit && f.has_leader)
+            return f.is_stored || now < leader_proven_from_ ? wait : refuse_not_needed;
         if (!f.could_elect) return refuse_no_election_quorum;
         if (!f.suffice) return refuse_needs_silent_member;
         if (f.would_vote) return campaign;
@@ -106,7 +116,7 @@ public:
     }
 
     void begin_campaign() { phase_ = phase::campaigning; }
-    /// The node has won an election. Only one that it began for this order gives the permission.
+    /// The node has won an election. That gives the permission only after `begin_campaign`.
     void on_elected() {
         if (phase_ == phase::campaigning) phase_ = phase::leading;
     }
@@ -131,15 +141,19 @@ private:
     struct answer {
         member_id who;
         bool would_vote = false;
+        std::uint64_t question = 0;  ///< the last one that was asked then
         friend bool operator==(answer const&, answer const&) = default;
     };
 
     Quorum system_;
     std::vector<answer> answers_;  ///< the newest one of each member
     instant ask_at_;
-    instant silent_from_;   ///< a member that has not answered by then counts as lost
+    instant silent_from_;  ///< a member that has not answered by then counts as lost
+    instant leader_proven_from_;
     instant refused_from_;  ///< votes that are still refused then are refused for this node's log
     instant expires_;
+    std::uint64_t answer_lifetime_;  ///< in questions, so that a pause of this node ages no answer
+    std::uint64_t questions_ = 0;
     failure result_;
     phase phase_ = phase::asking;
     bool has_begun_change_ = false;

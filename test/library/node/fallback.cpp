@@ -50,6 +50,17 @@ struct sites : basic_cluster<policies_of<any_kind<Terms>, Terms>> {
         BOOST_REQUIRE(this->until([&] { return call.calls != 0; }));
         return call;
     }
+    outcome_of_call<change_report> set_system(quorum const& system) {
+        outcome_of_call<quorate::membership_report<quorum>> now;
+        (*this)[this->leader()].async_membership(now.handler());
+        this->pass(500ms);
+        auto wanted = now.value.wanted();
+        wanted.quorum = system;
+        outcome_of_call<change_report> call;
+        (*this)[this->leader()].async_change_membership(wanted, call.handler());
+        BOOST_REQUIRE(this->until([&] { return call.calls != 0; }));
+        return call;
+    }
     /// These nodes reach only each other.
     void split_off(std::initializer_list<std::uint64_t> ids) {
         for (auto const id : ids) this->isolate(id);
@@ -77,14 +88,7 @@ BOOST_FIXTURE_TEST_CASE(the_larger_site_goes_on_with_all_writes_and_the_other_re
 
     heal();
     BOOST_REQUIRE(until([&] { return all_know_leader(); }));
-    outcome_of_call<quorate::membership_report<quorum>> now;
-    (*this)[leader()].async_membership(now.handler());
-    pass(500ms);
-    auto wanted = now.value.wanted();
-    wanted.quorum = two_sites();
-    outcome_of_call<change_report> back;
-    (*this)[leader()].async_change_membership(wanted, back.handler());
-    BOOST_REQUIRE(until([&] { return back.calls != 0; }));
+    auto const back = set_system(two_sites());
     BOOST_TEST(!back.ec, back.value.text);
     BOOST_TEST(write(5).value == 12);
     split_off({4, 5});
@@ -133,6 +137,33 @@ BOOST_FIXTURE_TEST_CASE(a_node_that_lacks_a_write_is_told_so, sites<>) {
     BOOST_TEST((fall_back(3).ec == errc::log_behind));
     BOOST_TEST(!fall_back(1).ec);
     BOOST_TEST(write(3).value == 12);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_node_that_has_become_a_learner_can_repeat_the_order, sites<>) {
+    split_off({4, 5});
+    BOOST_TEST(!fall_back(1, majority::of(2, 3)).ec);
+    BOOST_TEST(!fall_back(1, majority::of(2, 3)).ec);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_member_that_has_answered_once_does_not_count_for_long, sites<>) {
+    split_off({4, 5});
+    pass(5000ms);
+    outcome_of_call<change_report> call;
+    (*this)[1].async_fall_back(majority::of(1, 2), call.handler());
+    pass(200ms);
+    isolate(3);
+    pass(3000ms);
+    BOOST_TEST((call.ec == errc::no_election_quorum));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_leader_with_a_commit_quorum_needs_no_recovery, sites<>) {
+    auto const few_commit =
+        quorate::threshold_tree::of("commit 2 of (1,2,3,4,5) elect 4 of (1,2,3,4,5)");
+    BOOST_REQUIRE(!set_system(few_commit).ec);
+    split_off({1, 2});
+    BOOST_TEST((fall_back(3, majority::of(3, 4, 5)).ec == errc::quorum_in_reach));
+    isolate(4);
+    BOOST_TEST((fall_back(3, majority::of(3, 5)).ec == errc::no_election_quorum));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_cancelled_order_is_withdrawn, sites<>) {

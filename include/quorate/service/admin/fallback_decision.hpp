@@ -86,7 +86,8 @@ template <class Terms, class Quorum>
     auto old = c.current.quorum;
     auto way_back =
         system == old
-            ? "An earlier command has set this system. To return, use the command that it printed."
+            ? "An earlier command has set this system. To return, use the command that it or its "
+              "plan printed, or set the old system, which the servers have logged."
             : way_back_text(view, r.hosted_group, read_system(view.system, old).empty());
     if (!r.plan) return approved_fallback<Quorum>{std::move(system), std::move(way_back)};
     auto answer = service::plan_fallback<Terms>(now, system, r.zones);
@@ -103,7 +104,9 @@ template <class Terms, class Quorum>
     switch (auto const code = code_of(ec)) {
         case errc::ok: return {done, code, what + ". " + way_back, report.index};
         case errc::outcome_unknown: return {unknown, code, what + ". " + way_back};
-        case errc::quorum_in_reach: return {refused, code, what + ", with the command 'system'"};
+        case errc::quorum_in_reach:
+            return {refused, code,
+                    what + ", with the command 'system', and 'force' if that asks for it"};
         case errc::change_in_progress:
         case errc::no_configuration:
         case errc::not_running:
