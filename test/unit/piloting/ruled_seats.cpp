@@ -24,7 +24,7 @@ namespace {
 situation ruled(int zones, std::string_view system, std::vector<server> servers) {
     auto s = situation_of(system, std::move(servers));
     s.rule = [zones](auto const& members) -> std::optional<ruled_system> {
-        std::vector<quorate::voter> voters;
+        std::vector<quorate::rule_voter> voters;
         voters.reserve(members.size());
         for (auto const& m : members) voters.emplace_back(m.id, m.zone);
         auto const rule = [zones](quorate::votes v) {
