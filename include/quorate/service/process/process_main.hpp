@@ -81,6 +81,7 @@ struct server_program {
     std::function<std::string()> check{};     ///< likewise, the further checks of `--check-config`
     std::string version{};                    ///< the whole text of `--version`
     std::span<std::string const> defaults{};  ///< arguments of the lowest precedence
+    bool has_rule = false;                    ///< it names a `serve_options::rule`
 };
 
 /// What `--version` prints for a user's program, whose `version` may be empty.
@@ -165,11 +166,12 @@ inline int run_program(int argc, char** argv, process_options& options,
 /// The `main` of a server: `run_program`, which restores or recovers if the options say so.
 template <class Policies>
 int process_main(int argc, char** argv, process_options& options, server_program const& program,
-                 quorum_choice<quorum_of<Policies>> const& choice = {}, bool has_rule = false) {
+                 quorum_choice<quorum_of<Policies>> const& choice = {}) {
     auto whole = program;
     whole.run = [&](server_log& log) {
         if (options.mode != start_mode::recover && options.mode != start_mode::restore)
             return program.run(log);
+        bool const has_rule = program.has_rule;
         auto const alone = service::quorum_of_one({options.id, options.peer}, choice, has_rule);
         if (options.mode == start_mode::recover)
             return recover_command<Policies>(options, program.names, alone, has_rule);

@@ -171,8 +171,9 @@ int serve_main(int argc, char** argv, served_program<Policies> const& program) {
          .settings = &settings,
          .complete = complete,
          .check = check,
-         .version = service_version_line(names.program, program.version)},
-        program.first_quorum, bool{program.rule});
+         .version = service_version_line(names.program, program.version),
+         .has_rule = bool{program.rule}},
+        program.first_quorum);
 }
 
 }  // namespace quorate::inline v1::service
