@@ -46,6 +46,9 @@ bool may_take_order(state<Rules> const& s, typename Rules::quorum const& system)
     return s.may_campaign() || (s.may_ask() && has_system(s, system));
 }
 
+template <class Rules>
+void advance_fallback(state<Rules>& s, effects& out);
+
 /// See raft::fall_back().
 template <class Rules>
 [[gnu::cold]] failure order_fallback(state<Rules>& s, typename Rules::quorum const& system) {
@@ -63,7 +66,8 @@ template <class Rules>
         return bad;
     auto const lease = s.voters.leases().second;
     s.fallback.reset();
-    s.fallback.get_or_make(system, s.now, s.options, lease + lease_margin(lease));
+    s.fallback.get_or_make(fallback_order{system, s.now, s.options, lease + lease_margin(lease)},
+                           &advance_fallback<Rules>);
     return {};
 }
 

@@ -724,7 +724,7 @@ private:
     [[gnu::cold]] void continue_fallback(effects& out) {
         if constexpr (Rests)
             if (s_.fallback->is_pending()) core::wake(s_, out);
-        advance_fallback(s_, out);
+        s_.fallback->advance(s_, out);
     }
     instant campaign_at() const {
         auto const at = std::min(s_.election_at, early_campaign_at(s_));

@@ -247,8 +247,12 @@ struct state {
     /// one.
     std::uint64_t campaigns = 0;
     on_demand<transfer_order> transfer;  ///< may outlive the office (transfer_order)
+    /// An order brings its own code, so that a program that gives none does not compile it.
+    struct running_fallback : fallback_order<typename Rules::quorum> {
+        void (*advance)(state&, effects&) = nullptr;
+    };
     /// From an operator's order until the driver has taken its result (fallback.hpp).
-    on_demand<fallback_order<typename Rules::quorum>> fallback;
+    on_demand<running_fallback> fallback;
     std::vector<backoff> backoffs;   ///< at most one for each node
     core::ledger ledger;             ///< what the disk was asked, and what waits for it
     ring<unsynced_append> unsynced;  ///< of a leader, both fields ascending; else meaningless
