@@ -169,7 +169,9 @@ constexpr rule_error make_rule(std::span<rule_voter const> voters, Commits commi
     if (voters.size() > rule_voters_max) return {rule_fault::too_many_voters};
     if (std::is_constant_evaluated() && voters.size() > constant_rule_voters_max)
         a_constexpr_rule_has_at_most_9_voters_so_declare_it_const_instead();
-    auto const list = id_list::make(ids_in(voters));
+    node_id ids[rule_voters_max];  // a view would cost every service 1 % of its compile time
+    for (std::size_t i = 0; i < voters.size(); ++i) ids[i] = voters[i].id;
+    auto const list = id_list::make(std::span<node_id const>{ids, voters.size()});
     if (!list) return {rule_fault::invalid_voters};
 
     voter_table known{*list, voters};
