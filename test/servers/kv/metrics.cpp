@@ -8,6 +8,7 @@
 #include <quorate/observers/catalog_metrics.hpp>
 #include <quorate/observers/host_metrics.hpp>
 #include <quorate/service/machine/service_metrics.hpp>
+#include <quorate/service/process/served_rule.hpp>
 #include <sstream>
 #include <string>
 #include <vector>
@@ -100,8 +101,9 @@ BOOST_AUTO_TEST_CASE(monitors_are_told_how_a_server_is) {
         of_others,
         {.phase = quorate::catalog_phase::settled, .is_complete = true, .has_margins = true});
     static constexpr quorate::service::machine_operations any_service;
-    auto const all =
-        scrape + of_others.take() + quorate::service::service_metrics{any_service}.text();
+    auto const all = scrape + of_others.take() +
+                     quorate::service::service_metrics{any_service}.text() +
+                     quorate::service::rule_metrics(false);
     for (auto const* file : {"dashboard.json", "alerts.yml"}) {
         auto const text = file_text(std::string{QUORATE_TEST_DIR "/../doc/monitoring/"} + file);
         BOOST_TEST(text.find("quorate_leader_id") != text.npos);
