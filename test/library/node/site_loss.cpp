@@ -60,6 +60,7 @@ std::string random_rule(std::vector<id_set> const& zones, std::mt19937_64& rando
     std::vector<std::string> gates;
     for (auto const& zone : zones) {
         std::vector<std::string> own;
+        own.reserve(zone.size());
         for (auto const id : zone) own.push_back(nodes.emplace_back(std::to_string(id)));
         gates.push_back(some_of(own));
     }
