@@ -25,8 +25,8 @@
 
 /// Compares a program's own quorum type with what a data directory has recorded of it
 /// (rule: rules-keep-their-answers). Until the cluster has `levels::with_rule_digests`, that record
-/// is the `rule_file`, which earlier releases ignore. `Types` is a `type_record`, or stands in for
-/// one that has no such file.
+/// is the `rule_file`, which earlier releases ignore. `Types` is a `type_record`, or a substitute
+/// that has no such file.
 namespace quorate::inline v1::driver {
 
 template <class Rules, class Types>
