@@ -168,6 +168,7 @@ inline void put_raft(info_text& out, backend const& b, std::string_view round_tr
     out.number("id", status.id.value);
     out.text("store", quorate::to_text(status.store));
     out.text("cluster", quorate::to_text(status.cluster));
+    if (status.cluster_name) out.text("cluster_name", *status.cluster_name);
     out.text("address", status.address);
     out.text("state", quorate::to_string(status.state));
     out.text("role", runs ? quorate::to_string(status.role) : "none");

@@ -125,6 +125,10 @@ public:
         status_.configuration = std::move(text);
         status_.members = std::move(members);
     }
+    void show_cluster_name(std::string const& name) {
+        std::lock_guard const lock{guard_};
+        if (!name.empty()) status_.cluster_name.get_or_make(name);
+    }
     void show_program(std::string const& version, std::uint32_t level_known) {
         std::lock_guard const lock{guard_};
         status_.program_version = version;

@@ -156,6 +156,7 @@ public:
         identity_.begin(r.call, std::move(plan),
                         first_level(options_, machine_.traits(), membership::rule_level<quorum>));
         show_program();
+        if (!is_hosted) says_.board().show_cluster_name(options_.cluster_name);
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
         warn(snapshots_.files_warning());

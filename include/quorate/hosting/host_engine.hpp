@@ -191,7 +191,9 @@ private:
                 .start = log_->start(),
                 .cluster = this->cluster(),
                 .terms = handshake_text(options_.thread),
-                .announced = announced_};
+                .announced = announced_,
+                // Only for the text of a refusal: `cluster` covers the whole name.
+                .cluster_name = options_.name.substr(0, transports::cluster_name_size_max)};
     }
     /// As for a node, clients are sent to the admin address if there is no other.
     static announced_addresses for_clients(announced_addresses a) {

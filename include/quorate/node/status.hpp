@@ -143,6 +143,9 @@ struct node_status {
     /// Which members have returned different results for the same commands, and for which commands
     /// first. Only machines that load in place are compared. Use it like a `std::optional`.
     core::on_demand<std::string> result_difference{};
+    /// See `node_options::cluster_name`. Use it like a `std::optional`, which is empty if the node
+    /// has no name, or was not started.
+    core::on_demand<std::string> cluster_name{};
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

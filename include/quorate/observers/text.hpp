@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <quorate/codecs/utf8.hpp>
 #include <quorate/time.hpp>
 #include <string>
 #include <string_view>
@@ -16,30 +17,8 @@ namespace quorate::inline v1::observers {
 /// Stands for each byte that is no UTF-8: U+FFFD.
 inline constexpr std::string_view not_utf8 = "\xEF\xBF\xBD";
 
-/// How many bytes the character has that the text begins with; 0 if it is not well-formed UTF-8
-/// (table 3-7 of the Unicode standard). Precondition: the text is not empty.
-constexpr std::size_t utf8_size(std::string_view text) {
-    auto const byte = [&](std::size_t i) -> unsigned {
-        return i < text.size() ? static_cast<unsigned char>(text[i]) : 0U;
-    };
-    unsigned const first = byte(0);
-    unsigned const second = byte(1);
-    if (first < 0x80) return 1;
-    if (first < 0xC2 || first > 0xF4) return 0;
-    std::size_t const size = first < 0xE0 ? 2 : first < 0xF0 ? 3 : 4;
-    for (std::size_t i = 1; i < size; ++i)
-        if ((byte(i) & 0xC0U) != 0x80) return 0;
-    bool const too_long = (first == 0xE0 && second < 0xA0) || (first == 0xF0 && second < 0x90);
-    bool const surrogate = first == 0xED && second >= 0xA0;
-    bool const too_large = first == 0xF4 && second >= 0x90;
-    return too_long || surrogate || too_large ? 0 : size;
-}
-
-/// Whether this UTF-8 character is one of the C0 or C1 controls or DEL, on which terminals act.
-constexpr bool is_control_character(std::string_view c) {
-    auto const last = static_cast<unsigned char>(c.back());
-    return c.size() == 1 ? last < 0x20 || last == 0x7F : c.front() == '\xC2' && last < 0xA0;
-}
+using codecs::is_control_character;
+using codecs::utf8_size;
 
 /// Appends any bytes as a JSON string with its quotes. C0 and C1 controls are escaped, and bytes
 /// that are not UTF-8 become U+FFFD (rule: text-stays-text).

@@ -7,6 +7,7 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/name_place.hpp>
 #include <quorate/codecs/printable.hpp>
+#include <quorate/codecs/utf8.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -211,16 +212,17 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
     bool const asks_itself = other.only_asks && other.sender.self == self.self;
     if (other.sender.self.id == self.self.id && !asks_itself)
         return {errc::wrong_identity, both + ": two nodes have the same ID; change one of them"};
+    if (auto const& name = other.sender.cluster_name;
+        !name.empty() && !self.cluster_name.empty() && name != self.cluster_name)
+        return {errc::wrong_cluster,
+                codecs::concat({both, ": their clusters have different names, \"",
+                                codecs::printable_utf8(name), "\" and \"",
+                                codecs::printable_utf8(self.cluster_name),
+                                "\"; give both the same name, or check the address"})};
     if (group == any_group && other.sender.cluster && other.sender.cluster != self.cluster)
         return {errc::wrong_cluster, both +
                                          ": the hosts have different cluster names; give both the "
                                          "same name, or check the address"};
-    if (auto const& name = other.sender.cluster_name;
-        !name.empty() && !self.cluster_name.empty() && name != self.cluster_name)
-        return {errc::wrong_cluster,
-                codecs::concat({both, ": their clusters have different names, \"", printable(name),
-                                "\" and \"", self.cluster_name,
-                                "\"; give both the same name, or check the address"})};
     if (other.sender.cluster && self.cluster && other.sender.cluster != self.cluster)
         return {errc::wrong_cluster,
                 codecs::concat({them, " belongs to cluster ", to_text(other.sender.cluster),
@@ -246,7 +248,7 @@ inline failure judge(local_identity const& self, std::uint64_t group, hello cons
 /// Judges an answer, for the dialler. The answer must also come from the node that was dialled.
 inline failure judge_reply(local_identity const& self, std::uint64_t group, node_id expected,
                            hello_reply const& r) {
-    if (r.refusal) return {r.refusal.code, printable(r.refusal.text)};
+    if (r.refusal) return {r.refusal.code, codecs::printable_utf8(r.refusal.text)};
     auto const& other = r.identity.sender;
     if (other.self.id != expected)
         return {errc::wrong_identity,

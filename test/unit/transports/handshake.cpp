@@ -166,6 +166,18 @@ BOOST_AUTO_TEST_CASE(what_others_call_themselves_is_shown_as_printable_character
     BOOST_TEST(judge_reply(node(1), group, {2}, refused).text == "\\x07");
 }
 
+BOOST_AUTO_TEST_CASE(a_refusal_shows_the_visible_characters_of_both_cluster_names) {
+    auto self = node(1);
+    auto other = hello_of(node(2), 1);
+    self.cluster_name = "z\u00FCrich";
+    other.sender.cluster_name = "z\u00FCrich\u00A0\u200F\xC2\x9B\xFC";
+    hello_reply const refused{judge(self, group, other), {}};
+    auto const text = judge_reply(node(2), group, {1}, refused).text;
+    BOOST_TEST(text.find("\"z\u00FCrich\\xc2\\xa0\\xe2\\x80\\x8f\\xc2\\x9b\\xfc\" and "
+                         "\"z\u00FCrich\"") != text.npos,
+               text);
+}
+
 BOOST_AUTO_TEST_CASE(a_hello_and_its_answers_survive_the_wire) {
     auto const sent = hello_of(node(2), 1);
     auto const h = decode_hello(encode(sent));

@@ -100,10 +100,11 @@ http_response result_response(payloads::text text, Result const& result,
         .witness = s.witness ? payloads::flag{true} : std::nullopt,
         .exposed = s.is_leader() && has_witness ? payloads::flag{s.exposed} : std::nullopt,
         .not_compared = s.not_compared ? payloads::flag{true} : std::nullopt,
-        .damage = text_or_null(s.damage ? *s.damage : "")};
+        .damage = text_or_null(s.damage ? *s.damage : ""),
+        .cluster_name = text_or_null(s.cluster_name ? *s.cluster_name : "")};
     auto const omits = [](std::string_view name) {
         return name == "resting" || name == "disk" || name == "witness" || name == "exposed" ||
-               name == "not_compared" || name == "damage";
+               name == "not_compared" || name == "damage" || name == "cluster_name";
     };
     json_writer out;
     return json_response(200, write_fields(out.begin_object(), m, omits).end_object());

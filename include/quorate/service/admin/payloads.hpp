@@ -125,6 +125,8 @@ struct status {
     flag not_compared{};
     /// Absent unless the state machine reports damage to its database.
     text damage{};
+    /// The value of `--name`. Absent if the node has none.
+    text cluster_name{};
 };
 
 struct member {

@@ -161,6 +161,7 @@ inline html verdict_section(page_verdict const& verdict, html const& more) {
     facts += fact("", "Applied index", status.applied.value);
     facts += fact("", "Latest snapshot",
                   snapshots.newest ? html{"At index {}", snapshots.newest.value} : html{"None"});
+    if (status.cluster_name) facts += fact("whole", "Cluster name", code(*status.cluster_name));
     if (status.cluster) facts += fact("half", "Cluster", code(to_text(status.cluster)));
     if (status.store)
         facts += fact("half", "Store (data directory) ID", code(to_text(status.store)));

@@ -15,6 +15,7 @@
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/site_loss.hpp>
 #include <quorate/service/groups/flags.hpp>
+#include <quorate/service/groups/name_file.hpp>
 #include <quorate/service/groups/program.hpp>
 #include <quorate/service/process/first_quorum.hpp>
 #include <quorate/service/process/restore.hpp>
@@ -45,7 +46,10 @@ struct offline_host {
     quorum_of<Policies> alone() const {
         return service::quorum_of_one<quorum_of<Policies>>({options.id, {}}, {}, false);
     }
-    int fail(std::string const& why) const { return print_error(names.program, why); }
+    int fail(std::string const& why) const {
+        return print_error(names.program,
+                           why + host_name_advice(options.directory, options.name, false));
+    }
 };
 
 inline void print_line(std::initializer_list<codecs::text_part> parts) {

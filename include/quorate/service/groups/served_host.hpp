@@ -19,6 +19,7 @@
 #include <quorate/service/groups/flags.hpp>
 #include <quorate/service/groups/host_threads.hpp>
 #include <quorate/service/groups/joined_host.hpp>
+#include <quorate/service/groups/name_file.hpp>
 #include <quorate/service/groups/program.hpp>
 #include <quorate/service/machine/open_host_server.hpp>
 #include <quorate/service/process/serving_process.hpp>
@@ -228,8 +229,15 @@ private:
             return first().engine->complete_on_strand(make_error_code(bad.code), operation(report));
         }
         on_open_ = after(hosts_.size(), [this, address, done](error_code ec) {
-            if (!ec) process_.log().info("listening on " + address);  // scripts wait for this line
-            done(ec, {.text = summary().failure.text});
+            auto const& o = first().engine->options();
+            auto text = summary().failure.text;
+            if (ec) {
+                text += host_name_advice(o.directory, o.name, ec == errc::store_foreign);
+            } else {
+                write_host_name(o.directory, o.name);
+                process_.log().info("listening on " + address);  // scripts wait for this line
+            }
+            done(ec, {.text = std::move(text)});
         });
         first().engine->open(operation(on_open_));
     }

@@ -39,6 +39,7 @@ BOOST_AUTO_TEST_CASE(text_from_peers_and_users_stays_text) {
     auto status = sample_members::status();
     status.address = status.text = status.configuration = status.leader_client_address = hostile;
     status.failure = status.snapshots.failure = {quorate::errc::not_running, hostile};
+    status.cluster_name.get_or_make(hostile);
     auto v = view(majority_text(3));
     v.system = v.change = v.quorum.systems.front().text = hostile;
     for (auto& m : v.members) m.address = m.client_address = m.admin_address = hostile;
