@@ -145,6 +145,8 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     quorate_check(serve_importing 300 "${here}/servers/serve/importing.py" <serve_sample>)
     quorate_check(serve_configuration 300 "${here}/servers/serve/configuration.py" <serve_sample>
         <quoratectl> <stock> <shard_server>)
+    quorate_check(serve_slips 300 "${here}/servers/serve/slips.py" <stock> <quoratectl>
+        <shard_server> <quorate_witness>)
     quorate_check(faults 300 "${here}/servers/faults/run" <stock> <quoratectl>)
     quorate_check(outbox 300 LONG "${here}/servers/serve/outbox.py" <outbox>)
     quorate_check(autopilot_operation 300 "${here}/servers/autopilot/operate.py" <stock>

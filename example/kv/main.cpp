@@ -46,8 +46,8 @@ int run(kv::server_options const& options, kv::server_log& log) {
     return code;
 }
 
-std::string check_config(kv::server_options const& o) {
-    auto error = kv::check_admin_setup<quorate::transports::tls_credentials>(o);
+std::string check_config(kv::server_options const& o, std::vector<std::string>& warnings) {
+    auto error = kv::check_admin_setup<quorate::transports::tls_credentials>(o, &warnings);
     std::vector<kv::user> users;
     if (error.empty() && !o.users.empty()) error = kv::read_users(o.users, users);
     return error.empty() && o.autopilot ? kv::check_peer_port(o, true) : error;
@@ -66,6 +66,6 @@ int main(int argc, char** argv) {
          .run = [&](kv::server_log& log) { return run(options, log); },
          .settings = &settings,
          .complete = [&] { return kv::complete_server_options(options); },
-         .check = [&] { return check_config(options); },
+         .check = [&] { return check_config(options, settings.warnings); },
          .version = kv::version_line("kv")});
 }

@@ -157,8 +157,8 @@ inline quoratectl::server_link resp_link() {
     return {{.program = "kv_ctl",
              .no_server = "; --at needs the servers' --client addresses",
              .leader_unseen = ", but it is not in --at: add its --client address",
-             .no_cluster = "these servers belong to no cluster yet: one must be started with "
-                           "--bootstrap, and all members of its list must run",
+             .no_cluster = "these servers belong to no cluster yet: give --at the address of a "
+                           "member, or start all servers, and do what their logs say",
              .second_cluster = "If one of them was bootstrapped by mistake, start it with --join "
                                "and an empty directory",
              .hints = {.status = "INFO"}},

@@ -149,8 +149,7 @@ inline server_link http_link(credentials const& own) {
              .no_server = "; --at needs a server's client or admin address",
              .leader_unseen = ", but its admin port could not be used (--at takes its address)",
              .no_cluster = "these servers belong to no cluster yet: give --at the address of a "
-                           "member; with --autopilot, start all listed servers and read their "
-                           "logs, and otherwise bootstrap one of them",
+                           "member, or start all servers, and do what their logs say",
              .second_cluster =
                  own.group ? "Run 'groups trouble' without --group for advice"
                            : "If one of them was bootstrapped by mistake, empty its directory "

@@ -21,6 +21,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 #include "built_in_system.hpp"
 #include "options.hpp"
 
@@ -66,8 +67,9 @@ quorate::admin_options admin_options_of(options const& o) {
     return admin;
 }
 
-std::string check_config(options const& o) {
-    auto const error = service::check_admin_setup<quorate::transports::tls_credentials>(o);
+std::string check_config(options const& o, std::vector<std::string>& warnings) {
+    auto const error =
+        service::check_admin_setup<quorate::transports::tls_credentials>(o, &warnings);
     return error.empty() ? service::check_peer_port(o, true) : error;
 }
 
@@ -116,6 +118,6 @@ int main(int argc, char** argv) {
          .run = [&](quorate::service::server_log& log) { return program::run(options, log); },
          .settings = &settings,
          .complete = [&] { return program::complete(options); },
-         .check = [&] { return program::check_config(options); },
+         .check = [&] { return program::check_config(options, settings.warnings); },
          .version = quorate::service::version_line(program::names.program)});
 }

@@ -232,6 +232,12 @@ inline constexpr std::string_view part_directory = "restoring";
 inline bool is_nothing(std::string_view name) {
     return name == "lost+found" || name == "lock" || name == part_directory;
 }
+/// Where a restore writes if it can give the result the directory's name.
+inline std::string sibling_of(std::string const& directory) { return directory + ".restoring"; }
+/// Without such a file there is no log. `CURRENT` is that of RocksDB.
+inline bool is_log_file(std::string_view name) {
+    return name.ends_with(".wal") || name == "CURRENT";
+}
 /// Fails if there is something in the directory. Says whether there is such a directory.
 inline failure check_empty(std::string const& directory, bool& exists) {
     std::vector<std::string> names;
@@ -251,15 +257,13 @@ inline failure check_empty(std::string const& directory, bool& exists) {
 }
 
 /// Moves what was restored to the directory above. The files of the log come last, and the newest
-/// of them at the very end: without that one there is no log. `CURRENT` is that of RocksDB.
+/// of them at the very end: without that one there is no log.
 inline failure move_up(std::string const& from, std::string const& to) {
     log_stores::system_files files;
     std::vector<std::string> names;
     if (auto f = files.list(from, names)) return f;
     std::erase_if(names, [](auto const& name) { return name == "lock"; });
-    auto const place = [](std::string const& name) {
-        return std::pair{name.ends_with(".wal") || name == "CURRENT", name};
-    };
+    auto const place = [](std::string const& name) { return std::pair{is_log_file(name), name}; };
     std::ranges::sort(names, {}, place);
     for (auto const& name : names) {
         if (auto f = files.sync_directory(to)) return f;
@@ -305,7 +309,7 @@ failure fill_directory(std::string const& directory, Write write) {
 template <class Write>
 failure make_directory(std::string const& directory, Write write) {
     log_stores::system_files files;
-    auto const unfinished = directory + ".restoring";
+    auto const unfinished = sibling_of(directory);
     if (auto f = files.make_directory(codecs::from_path(codecs::to_path(directory).parent_path())))
         return f;
     // Another restore would remove what this one writes, and this one would not notice.
@@ -348,6 +352,28 @@ inline std::filesystem::path target_of(std::string const& given) {
     auto const directory = std::filesystem::weakly_canonical(
         std::filesystem::absolute(codecs::to_path(given), ignored), ignored);
     return directory.has_filename() ? directory : directory.parent_path();
+}
+
+/// Fails with store_not_found if the directory has no log, and a restore into it has not finished.
+/// Call it before you start a node or a host, which could otherwise create an empty cluster in
+/// place of the restored one (rule: slips-found-no-cluster). Blocks, and changes nothing.
+inline failure check_no_unfinished_restore(std::string const& directory) {
+    auto const target = codecs::from_path(target_of(directory));
+    std::vector<std::string> names;
+    auto const bad = log_stores::system_files{}.list(target, names);
+    if (target.empty() || (bad && bad.code != errc::store_not_found) ||
+        std::ranges::any_of(names, is_log_file))
+        return {};
+    std::string found;
+    for (auto const& path : {sibling_of(target), codecs::concat({target, "/", part_directory})})
+        if (std::error_code ignored; std::filesystem::is_directory(codecs::to_path(path), ignored))
+            found += codecs::concat({found.empty() ? "" : " and ", path});
+    if (found.empty()) return {};
+    return {errc::store_not_found,
+            codecs::concat(
+                {"a restore into ", target, " has not finished; unless it is still running, ",
+                 std::ranges::all_of(names, is_nothing) ? "" : "empty that directory and ",
+                 "repeat the restore, or to start without the backup, remove ", found})};
 }
 
 /// Refuses a file from the snapshot directory of a witness. It has the format of a backup, but no

@@ -57,6 +57,9 @@ struct bootstrap_plan {
     /// (rule: one-command-one-cluster).
     bool is_automatic = false;
     node_id importer;  ///< see `node_options::import_from`
+    /// If it is set, restored or recovered data that has not served is refused with this text. Once
+    /// such a node has led, it is a cluster of its own (rule: restored-servers-ask-first).
+    char const* if_restored = nullptr;
 
     bootstrap_plan() = default;
     [[gnu::cold]] bootstrap_plan(std::vector<first_member> list, Quorum q)
@@ -320,7 +323,10 @@ public:
                 codecs::concat(
                     {"bootstrap: ", name, " is bootstrapping with the members [",
                      peer.first_members, "], but this node with [", text_,
-                     plan_.is_automatic || peer.announced.autopilot
+                     waits_with_data(peer)
+                         ? "]; that node has restored data, so start this one like it, with "
+                           "--autopilot --found"
+                     : plan_.is_automatic || peer.announced.autopilot
                          ? "]; give all servers the same list, and --autopilot to all or none"
                          : "]; bootstrap only one node, and let the others join"})};
         }

@@ -140,6 +140,7 @@ public:
         bootstrap_plan<quorum> plan{std::move(r.members), std::move(r.quorum)};
         plan.is_automatic = r.call == start_call::automatic;
         plan.importer = options_.import_from;
+        plan.if_restored = r.if_restored;
         if (r.call == start_call::bootstrap || plan.is_automatic)
             if (auto bad =
                     plan.template check<typename Policies::terms>(options_.id, options_.witness))
@@ -685,7 +686,8 @@ private:
                                    " to be added to a cluster: run `quoratectl add ",
                                    options_.id.value, " ", identity_.address(),
                                    options_.witness ? " witness" : "",
-                                   "`, or bootstrap another node with this address in its list"});
+                                   "`; only for a new cluster without data, bootstrap another "
+                                   "node with this address in its list"});
         if (pump_.raft() && pump_.raft()->leader())
             return "is the leader, but cannot commit until the previous leader's lease expires";
         bool const begins = life_.at() != stage::running;

@@ -16,6 +16,7 @@
 #include <quorate/driver/lone_survivor.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/driver/network.hpp>
+#include <quorate/driver/restore_record.hpp>
 #include <quorate/driver/rule_guard.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/log_store.hpp>
@@ -146,6 +147,9 @@ public:
             .commit = log.commit};
         if (!bad && !is_witness(self_.store)) bad = check_level(from.configurations);
         if (call_ != start_call::bootstrap || from.configurations.empty()) return from;
+        if (auto const* const text = bootstrapping_->plan().if_restored;
+            text && !bad && is_unstarted<quorum>(log, Rules::terms::name))
+            bad = {errc::option_invalid, text};
         auto const differs = differences(bootstrapping_->plan(), from.configurations.back().value);
         if (!differs.empty()) report_->text += "; the bootstrap list differs: " + differs;
         return from;

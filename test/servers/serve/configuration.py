@@ -12,7 +12,7 @@ import shutil
 import ssl
 import sys
 
-from cluster import Program, Server, execute, run, temporary_folder, until
+from cluster import ROOT, Program, Server, execute, run, temporary_folder, until
 
 SAMPLE, CTL, STOCK, HOST = map(os.path.abspath, sys.argv[1:])
 
@@ -42,13 +42,17 @@ def prepare_example(servers: list[Server]) -> None:
 
 def checks_without_starting(s: Server) -> None:
     done = s.run("--check-config")
-    assert done.returncode == 0 and s.token not in done.stdout, done
-    assert re.search(r"dir = data +# ../cluster.conf, line 1\n", done.stdout), done
+    assert done.returncode == 0 and s.token not in done.stdout and not done.stderr, done
+    assert re.search(r"dir = /.*/1/data +# ../cluster.conf, line 1\n", done.stdout), done
     assert re.search(r"dead-after = 2s +# QUORATE_SERVER_DEAD_AFTER\n", done.stdout), done
     assert re.search(rf"peer = {s.peer} +# default\n", done.stdout), done
     for flag in "--access=missing", "--peer-tls=node.crt,missing,ca.crt":
         done = s.run("--check-config", flag)
         assert done.returncode == 2 and "missing" in done.stderr, done
+    run(ROOT / "example/certificates", s.dir, "old", "URI:quorate://any/1", -1)
+    for flag in "--peer-tls", "--client-tls":
+        done = s.run("--check-config", flag, "old.crt,old.key,authority.crt")
+        assert done.returncode == 0 and re.search(f"{flag}: .* has expired", done.stderr), done
     assert not (s.dir / "data").exists()
     assert "--trust-network" in run(STOCK, "--id=1", "--dir=d", "--client=0.0.0.0:1",
                                     "--check-config", code=2)

@@ -114,6 +114,7 @@ struct start {
     std::vector<first_member> members;
     Quorum quorum;
     failure refusal{};  ///< the caller's own check failed, so the start only reports this
+    char const* if_restored = nullptr;  ///< see `bootstrap_plan`
     start_operation op{};
     std::uint64_t id = 0;
 };

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/service/port/access.hpp>
+#include <quorate/service/port/any_tls.hpp>
 #include <quorate/service/port/exposure.hpp>
 #include <quorate/service/process/node_setup.hpp>
 #include <quorate/service/process/options.hpp>
@@ -22,14 +23,20 @@
 /// line that says what is wrong, or an empty string.
 namespace quorate::inline v1::service {
 
-/// `Credentials` is `transports::tls_credentials`.
+/// `Credentials` is `transports::tls_credentials`. A server starts with an expired certificate, and
+/// waits for its renewal, so that only adds to `warnings`.
 template <class Credentials>
-[[gnu::cold]] std::string check_certificates(process_options const& o) {
+[[gnu::cold]] std::string check_certificates(process_options const& o,
+                                             std::vector<std::string>* warnings = nullptr) {
     for (auto const& [name, files] : {std::pair{"--peer-tls", &o.peer_tls},
                                       {"--client-tls", &o.client_tls},
-                                      {"--admin-tls", &o.admin_tls}})
-        if (auto own = credentials_of<Credentials>(*files, files == &o.peer_tls))
-            if (auto const bad = own.load()) return codecs::concat({name, ": ", bad.text});
+                                      {"--admin-tls", &o.admin_tls}}) {
+        auto own = credentials_of<Credentials>(*files, files == &o.peer_tls);
+        if (!own) continue;
+        if (auto const bad = own.load()) return codecs::concat({name, ": ", bad.text});
+        if (auto const warning = service::expiry_of(own).warning; warnings && !warning.empty())
+            warnings->push_back(codecs::concat({name, ": ", warning}));
+    }
     return "";
 }
 
@@ -67,8 +74,9 @@ template <class Credentials>
 
 /// The files and the admin port of a program that has `--admin`.
 template <class Credentials>
-std::string check_admin_setup(process_options const& o) {
-    auto error = check_certificates<Credentials>(o);
+std::string check_admin_setup(process_options const& o,
+                              std::vector<std::string>* warnings = nullptr) {
+    auto error = check_certificates<Credentials>(o, warnings);
     if (error.empty()) error = check_access_file(o);
     return error.empty() ? check_http_port(o, "--admin", o.admin, o.admin_tls, true) : error;
 }
@@ -82,7 +90,8 @@ template <class Options, bool HasTls>
     auto error = check_access_file(o);
     if constexpr (HasTls)
         if (error.empty())
-            error = check_certificates<decltype(std::declval<Options>().transport.credentials)>(o);
+            error = check_certificates<decltype(std::declval<Options>().transport.credentials)>(
+                o, &settings.warnings);
     if (!error.empty()) return error;
     error = check_http_port(o, "--client", o.client, o.client_tls, HasTls);
     if (error.empty()) error = check_peer_port(o, HasTls);

@@ -8,6 +8,7 @@
 #include <boost/system/error_code.hpp>
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/service/process/data_directory.hpp>
 #include <quorate/service/process/flag_headings.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/log_line.hpp>
@@ -96,7 +97,8 @@ inline flag_reader first_members_into(process_options& o) {
           "number at the end of the host name plus one: 1 on stock-0.example.com",
           read_id);
     t.add("--dir", "PATH", "this node's own data directory, which is created if it is missing",
-          text_into(o.directory));
+          directory_into(o.directory))
+        .is_directory = true;
 }
 
 /// `--found` for a node or a witness, which combines with another start only under an autopilot.
@@ -261,10 +263,11 @@ inline constexpr char const* port_tls_help =
     t.add("--disk-reserve", "SIZE",
           codecs::concat({reserve, "; default ", o.disk_reserve, ", and for a witness ",
                           process_options::witness_disk_reserve}),
-          [&o](std::string const& name, std::string const& value) {
-              o.has_disk_reserve = true;
-              return size_into(o.disk_reserve, 0, process_number_max, 1U << 20U)(name, value);
-          });
+          amount_reader{{dimension::bytes, 0, process_number_max, 1U << 20U, 1U << 20U},
+                        [&o](std::uint64_t mib) {
+                            o.has_disk_reserve = true;
+                            o.disk_reserve = static_cast<std::uint32_t>(mib);
+                        }});
     t.add("--no-direct-writes", "",
           "writes the log through the page cache, and syncs it on a separate thread",
           assign_to(o.direct_writes, false));

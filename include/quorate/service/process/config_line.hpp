@@ -20,6 +20,7 @@ struct config_line {
     std::string name;  ///< empty for a comment or a blank line
     std::string value;
     bool has_value = false;
+    bool is_quoted = false;
 };
 
 inline bool is_blank_or_comment(std::string_view text) {
@@ -27,8 +28,12 @@ inline bool is_blank_or_comment(std::string_view text) {
     return text.empty() || text.front() == '#' || text.front() == ';';
 }
 
-/// Refuses what a shell or another format would read differently: taken as it is, such a value
-/// could name a wrong, empty data directory.
+/// Whether this is YAML's marker for the start or the end of a document.
+inline bool is_document_marker(config_line const& line) {
+    return !line.has_value && (line.name == "---" || line.name == "...");
+}
+
+/// Refuses what a shell or another format would read differently.
 [[gnu::cold]] inline std::string_view refuse_unquoted(std::string_view value) {
     if (value.starts_with('~') || value.find('$') != value.npos)
         return "~ and $ are not expanded: write the value out, or put it in quotes";
@@ -62,8 +67,9 @@ inline bool is_blank_or_comment(std::string_view text) {
     char const quote = rest.front();
     if (quote != '"' && quote != '\'') {
         out.value = trimmed(rest.substr(0, std::min(rest.find(" #"), rest.find(" ;"))));
-        return refuse_unquoted(out.value);
+        return "";
     }
+    out.is_quoted = true;
     line.remove_prefix(line.find(quote) + 1);
     auto const end = line.find(quote);
     if (end == line.npos) return "the closing quote is missing";

@@ -52,15 +52,22 @@ inline flag_reader text_into(std::string& out) {
         return std::string{};
     };
 }
+/// The reader of a number, a duration or a size.
+struct amount_reader {
+    amount_range range;
+    std::function<void(std::uint64_t)> store;  ///< gets the number of the range's steps
+
+    std::string operator()(std::string const& name, std::string const& value) const {
+        std::uint64_t steps = 0;
+        auto error = read_amount(name, value, range, steps);
+        if (error.empty()) store(steps);
+        return error;
+    }
+};
 /// Stores a number of the range's steps.
 template <class Number>
 flag_reader amount_into(Number& out, amount_range const& range) {
-    return [&out, range](std::string const& name, std::string const& value) {
-        std::uint64_t steps = 0;
-        auto error = read_amount(name, value, range, steps);
-        if (error.empty()) out = static_cast<Number>(steps);
-        return error;
-    };
+    return amount_reader{range, [&out](std::uint64_t steps) { out = static_cast<Number>(steps); }};
 }
 /// Stores a decimal from `min` to `max`, which `Number` must be able to hold. For a duration, the
 /// decimal counts its units.

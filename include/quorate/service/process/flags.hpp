@@ -54,7 +54,8 @@ struct flag_row : flag {
     /// the switch that one of them names in `combines_with` is on; see `server_settings`.
     std::string_view choice{};
     std::string_view combines_with{};
-    std::string usual{};  ///< the default, if it is a constant
+    std::string usual{};        ///< the default, if it is a constant
+    bool is_directory = false;  ///< its reader is `directory_into`
 };
 
 /// The flags of a program, in the order of its help.

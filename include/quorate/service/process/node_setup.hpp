@@ -96,6 +96,13 @@ struct node_controls {
     std::function<void()> tick{};        ///< optional; called twice a second
 };
 
+inline constexpr char const* bootstrap_after_restore =
+    "--bootstrap: this node has restored or recovered data; if the servers use the autopilot, "
+    "start "
+    "all of them with their usual --autopilot --found LIST. Otherwise start only this node, with "
+    "--peer ADDR in place of "
+    "--bootstrap, and the others with --join and empty directories";
+
 /// The node must outlive the calls of the table.
 template <class Policies>
 node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
@@ -117,7 +124,8 @@ node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& 
         if (o.autopilot)
             start_autopilot<void>(piloting::link_to(engine, follow), autopilot_options_of(o));
         ask_engine<requests::start<quorum>>(engine, std::move(done), how, o.members,
-                                            std::move(*first));
+                                            std::move(*first), failure{},
+                                            o.may_have_data ? nullptr : bootstrap_after_restore);
     };
     return {
         start,

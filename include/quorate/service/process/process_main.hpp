@@ -107,6 +107,13 @@ inline std::string service_version_line(std::string_view program, std::string_vi
                                              dimension::nanoseconds));
 }
 
+/// Why the program must not use `--dir`. A server that only joined would still count as an empty
+/// first member, with which another server creates an empty cluster. Blocks.
+[[gnu::cold]] inline failure check_directory(process_options const& o) {
+    if (o.mode == start_mode::restore) return {};
+    return backups::check_no_unfinished_restore(o.directory);
+}
+
 /// Returns one line that says what is wrong, or an empty string. Sets `output` if the program must
 /// print that instead of running.
 [[gnu::cold]] inline std::string read_options(std::vector<std::string> const& arguments,
@@ -126,6 +133,7 @@ inline std::string service_version_line(std::string_view program, std::string_vi
     warn_of_idle_flags(*s, o);
     if (!s->wants_check) return "";
     error = s->with_sources(program.check());
+    if (auto bad = check_directory(o)) s->warnings.push_back(std::move(bad.text));
     note_defaults(*s, o);
     output = s->report() + "# The settings are valid.\n";
     return error;
@@ -154,7 +162,9 @@ inline int run_program(int argc, char** argv, process_options& options,
         return 0;
     }
     try {
-        return program.run(log);
+        auto const bad = check_directory(options);
+        if (!bad) return program.run(log);
+        log.error(bad.text);
     } catch (std::bad_alloc const&) {
         log.error("the process is out of memory: raise ulimit -v, or the container's memory limit");
     } catch (std::exception const& e) {

@@ -32,9 +32,11 @@ inline std::string start_error(process_options const& o, boost::system::error_co
         auto text = report.text.empty() ? message_of(ec) : report.text;
         bool const is_new = ec == errc::store_not_found;
         if (!is_new) return text;
-        if (o.autopilot) return text + "; to let the autopilot admit it, give --found LIST";
+        auto const* const if_mistyped = "; if this server has data, correct --dir instead";
+        if (o.autopilot)
+            return text + "; to let the autopilot admit it, give --found LIST" + if_mistyped;
         return text + "; to start a new one, give " + (o.witness ? "" : "--bootstrap or ") +
-               "--join";
+               "--join" + if_mistyped;
     }
     // A start command that keeps --bootstrap would begin a second cluster when the disk is lost
     // (Z79).

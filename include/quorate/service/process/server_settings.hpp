@@ -11,6 +11,7 @@
 #include <quorate/service/process/environment.hpp>
 #include <quorate/service/process/flag_headings.hpp>
 #include <quorate/service/process/flags.hpp>
+#include <quorate/service/process/understood_value.hpp>
 #include <quorate/service/text/text_file.hpp>
 #include <span>
 #include <string>
@@ -79,6 +80,7 @@ public:
             error = path_.empty() ? config_flag_ + " needs a value" : read_text(path_, text);
             if (error.empty()) error = read_lines(text);
         }
+        warn_of_hidden_values();
         using enum setting_source;
         for (auto const source : {command_line, environment, file}) override_from(source);
         for (auto const source : {program, file, environment, command_line})
@@ -136,8 +138,10 @@ public:
                 if (v.row == &f && !v.is_overridden && f.group != flag_headings::information &&
                     (f.kind == flag_kind::list || &v == strongest(f.name) ||
                      (may_repeat(f) && v.source != setting_source::program)))
-                    out += report_line(f.name, is_secret_setting(f, v.value) ? "(hidden)" : v.value,
-                                       v.place);
+                    out += report_line(
+                        f.name,
+                        is_secret_setting(f, v.value) ? "(hidden)" : understood_value(f, v.value),
+                        v.place);
         return out;
     }
 
@@ -178,6 +182,10 @@ private:
         auto const* const v = strongest(name);
         return v && !v->is_off;
     }
+    static bool is_in_quotes(std::string_view value) {
+        return (value.starts_with('"') || value.starts_with('\'')) &&
+               value.ends_with(value.front());
+    }
     [[gnu::cold]] static bool mentions(std::string_view text, std::string_view name) {
         for (auto at = text.find(name); at != text.npos; at = text.find(name, at + 1))
             if (text.substr(at + name.size(), 1).find_first_not_of(" :,;") == text.npos)
@@ -208,6 +216,12 @@ private:
             if (name == word && !f->value.empty()) {
                 if (++i == all.size()) return f->name + " needs a value";
                 value = all[i];
+                // An unset variable in a start script has left the flag without its value.
+                if (auto const next = value.substr(0, value.find('='));
+                    flags_.has(next) || value == "--help" || value == "-h")
+                    return codecs::concat({name, " needs a value, but the flag ", next,
+                                           " follows; if that is the value, write ", name, "=",
+                                           next});
             }
             auto error =
                 collect(*f, value, source,
@@ -226,6 +240,9 @@ private:
             // An unset variable in a start script must not turn off what the file has set.
             if (value.empty())
                 return codecs::concat({name, " is empty: give a value, or unset it"});
+            if (!f.is_directory && is_in_quotes(value))
+                warnings.push_back(codecs::concat(
+                    {name, " has quotes, which count as part of its value; remove them"}));
             if (f.kind != flag_kind::list)
                 return collect(f, value, setting_source::environment, name);
             std::string error;
@@ -245,14 +262,19 @@ private:
     }
 
     [[gnu::cold]] std::string read_lines(std::string_view text) {
-        auto const values_max = values_.size() + file_values_max;
+        auto const values_before = values_.size();
         for (std::size_t number = 1; !text.empty(); ++number) {
             config_line line;
             auto const whole = text.substr(0, text.find('\n'));
             text.remove_prefix(std::min(whole.size() + 1, text.size()));
             auto wrong = parse_config_line(whole, line);
             if (wrong.empty() && line.name.empty()) continue;
-            if (values_.size() == values_max) wrong = "a file may have at most 1000 settings";
+            auto const count = values_.size() - values_before;
+            if (wrong.empty() && is_document_marker(line)) {
+                if (count == 0 || line.name == "...") continue;
+                wrong = "the file may have only one document: remove this line";
+            }
+            if (count == file_values_max) wrong = "a file may have at most 1000 settings";
             auto const place = codecs::concat({path_, ", line ", number});
             if (!wrong.empty()) return codecs::concat({place, ": ", wrong});
             if (auto error = read_line(line, place); !error.empty()) return error;
@@ -267,6 +289,9 @@ private:
                 return codecs::concat({place, ": a file cannot include another file"});
             if (!line.has_value && !f.value.empty())
                 return codecs::concat({place, ": ", line.name, " needs a value"});
+            // A directory's reader judges its path, with or without quotes.
+            auto const wrong = line.is_quoted || f.is_directory ? "" : refuse_unquoted(line.value);
+            if (!wrong.empty()) return codecs::concat({place, ": ", wrong});
             return collect(f, line.has_value ? line.value : "true", setting_source::file, place);
         }
         auto meant = flags_.nearest(line.name);
@@ -307,6 +332,22 @@ private:
         return "";
     }
 
+    /// Released command lines repeat flags, so the last value counts, and this is no error.
+    [[gnu::cold]] void warn_of_hidden_values() {
+        for (auto const& v : values_) {
+            auto const& f = *v.row;
+            auto const& used = *strongest(f.name);
+            if (v.source == setting_source::program || v.value == used.value) continue;
+            if (f.name == config_flag_)
+                warnings.push_back(codecs::concat(
+                    {f.name, ": only ", in_quotes(used.value), " is read, and ", in_quotes(v.value),
+                     " from ", v.place, " is ignored; put all settings into one file"}));
+            else if (v.source == used.source && f.kind == flag_kind::setting && !may_repeat(f) &&
+                     !f.value.empty())
+                warnings.push_back(codecs::concat({f.name, " is repeated, so ", in_quotes(v.value),
+                                                   " is ignored; give it once"}));
+        }
+    }
     [[gnu::cold]] bool excludes(flag_row const& a, flag_row const& b) const {
         if (!a.conflict.empty() && a.conflict == b.conflict) return true;
         return !a.choice.empty() && a.choice == b.choice && !is_on(a.combines_with) &&
@@ -330,11 +371,17 @@ private:
             }
         }
     }
-    [[gnu::cold]] std::string apply(given_value const& v) const {
+    [[gnu::cold]] std::string apply(given_value const& v) {
         auto const& f = *v.row;
         if (v.is_overridden || v.is_off || !is_on(f.name)) return "";
         auto const error = f.read(f.name, f.value.empty() ? "" : v.value);
-        if (error.empty()) return "";
+        if (error.empty()) {
+            bool const is_shown = v.source != setting_source::program && &v == strongest(f.name) &&
+                                  !is_secret_setting(f, v.value);
+            if (auto const doubt = is_shown ? doubt_about(f, v.value) : ""; !doubt.empty())
+                warnings.push_back(mistake(v, doubt));
+            return "";
+        }
         // A reader may quote any part of the value, so only a marked secret is certain to be safe.
         bool const may_show = f.kind == flag_kind::secret || error.find(v.value) != error.npos ||
                               error.find_first_of("'\"") != error.npos;

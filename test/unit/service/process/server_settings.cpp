@@ -1,7 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <chrono>
 #include <cstdint>
+#include <filesystem>
 #include <fstream>
 #include <optional>
 #include <quorate/service/process/complete_options.hpp>
@@ -154,7 +156,89 @@ BOOST_AUTO_TEST_CASE(a_file_means_the_same_however_it_was_saved) {
                                   "--dir='a#b' # it's", "dir\u00A0=\u00A0a#b\u00A0",
                                   "# \xE4\ndir = \"a#b\"", "\xFF\xFE\x64\0i\0r\0=\0a\0#\0b\0"s})
         BOOST_TEST((read(file).empty() && o.directory == "a#b"), file);
-    BOOST_TEST((read(R"(dir = "C:\new $x # y")").empty() && o.directory == R"(C:\new $x # y)"));
+    add_text("--text");
+    BOOST_TEST((read(R"(text = "C:\new $x # y")").empty() && text == R"(C:\new $x # y)"));
+    BOOST_TEST(read("text = $x").starts_with("F, line 1: ~ and $ are not expanded"));
+}
+
+BOOST_AUTO_TEST_CASE(a_file_may_be_one_yaml_document) {
+    BOOST_TEST((read("# a\n--- # b\ndir: a\n...\n").empty() && o.directory == "a"));
+    BOOST_TEST(read("dir: a\n---\nid: 2").starts_with("F, line 2: the file may have only one"));
+}
+
+// (rule: slips-found-no-cluster)
+BOOST_AUTO_TEST_CASE(a_mistyped_directory_is_refused_in_every_source) {
+    for (std::string const slip :
+         {"\"/a\"", "'/a'", "~/a", "$HOME/a", "/a/$(POD_NAME)", "/a/${B}", "%h/a", "/a/{{ b }}",
+          "/a # b", "/a ", " /a", "=/a", "/a;", "/a --join", "\u201C/a\u201D", "/\xE4"}) {
+        auto const quote = slip.starts_with('"') ? '\'' : '"';
+        auto const error = read("", {}, {"--dir", slip});
+        BOOST_TEST(error.ends_with("create it first"), slip);
+        BOOST_TEST(read("", {"DIR=" + slip}) == "QUORATE_SERVER_DIR: " + error);
+        BOOST_TEST(read("dir = " + (quote + slip) + quote) == "F, line 1: " + error);
+    }
+    for (std::string const plain : {"a b", "/o'brien/z\u00FCrich#1", "a~1", R"(C:\a)", "../a=b,c/"})
+        BOOST_TEST((read("", {"DIR=" + plain}).empty() && warnings().empty()), plain);
+}
+
+BOOST_AUTO_TEST_CASE(an_existing_directory_may_have_any_name) {
+    auto const odd = folder.path() + "/$a;";
+    BOOST_TEST(read("dir = " + odd).ends_with("create it first"));
+    std::filesystem::create_directory(odd);
+    for (auto const& directory : {odd, odd + "/new"})
+        BOOST_TEST((read("dir = " + directory).empty() && o.directory == directory));
+    auto const relative = std::filesystem::relative(odd).string();
+    BOOST_TEST(read("", {"DIR=" + relative}) == "");
+    BOOST_TEST(warnings().find("which exists; if you meant another") != text.npos);
+    BOOST_TEST(read("", {"DIR=" + relative + "/new"}).ends_with("create it first"));
+}
+
+BOOST_AUTO_TEST_CASE(a_flag_is_not_taken_as_a_separate_value) {
+    add_text("--text");
+    for (std::string const next : {"--check-config", "--join", "--id=2", "--text", "--help", "-h"})
+        BOOST_TEST(read("", {}, {"--name", next}).starts_with("--name needs a value, but"), next);
+    BOOST_TEST((read("", {}, {"--name=--join"}).empty() && o.cluster_name == "--join"));
+    BOOST_TEST((read("", {}, {"--text", "--x"}).empty() && text == "--x"));
+}
+
+BOOST_AUTO_TEST_CASE(a_value_that_is_ignored_causes_a_warning) {
+    BOOST_TEST((read("zone = z", {}, {"--config", "first"}).empty() && o.zone == "z"));
+    BOOST_TEST(warnings().find("'first' from the command line is ignored") != text.npos);
+    BOOST_TEST(read("", {"CONFIG=first"}) == "");
+    BOOST_TEST(warnings().find("'first' from QUORATE_SERVER_CONFIG is ignored") != text.npos);
+    BOOST_TEST((read("", {}, {"--access=a", "--access=b"}).empty() && o.access == "b"));
+    BOOST_TEST(warnings() == "--access is repeated, so 'a' is ignored; give it once");
+    BOOST_TEST(read("zone = a", {}, {"--zone=b", "--zone=b", "--host=a", "--host=b"}) == "");
+    BOOST_TEST(warnings() == "");
+    BOOST_TEST(read("", {"NAME=\"a\""}) == "");
+    BOOST_TEST(warnings().starts_with("QUORATE_SERVER_NAME has quotes"));
+}
+
+BOOST_AUTO_TEST_CASE(the_report_shows_values_as_they_were_understood) {
+    BOOST_TEST(read("dir = a\nstop-delay = 5000\nstop-timeout = 1.5s\ndisk-reserve = 500\n"
+                    "max-watches = 1024") == "");
+    BOOST_TEST((o.has_disk_reserve && o.disk_reserve == 500 && warnings().empty()));
+    for (auto const& line :
+         texts{"dir = " + (std::filesystem::current_path() / "a").string(), "stop-delay = 5s",
+               "stop-timeout = 1.5s", "disk-reserve = 500M", "max-watches = 1024"})
+        BOOST_TEST(s->report().find(line + " ") != text.npos, line);
+}
+
+BOOST_AUTO_TEST_CASE(a_time_that_looks_like_seconds_causes_a_warning) {
+    std::chrono::milliseconds pause{};
+    std::uint32_t seconds = 0;
+    own = {{"--pause", "TIME", "", service::duration_into(pause, 0, 1000)},
+           {"--seconds", "TIME", "", service::duration_into<std::chrono::seconds>(seconds, 0, 99)}};
+    BOOST_TEST((read("request-timeout = 30").empty() && o.limits.request_time.count() == 30));
+    BOOST_TEST(
+        warnings() ==
+        "F, line 1: --request-timeout 30 counts milliseconds: write 30s for seconds, or 30ms");
+    for (auto const* const line : {"idle-timeout = 300", "stop-delay = 5", "pause = 5"})
+        BOOST_TEST((read(line).empty() && s->warnings.size() == 1), line);
+    for (auto const* const line :
+         {"request-timeout = 30ms", "stop-delay = 0", "election-timeout = 150", "seconds = 5"})
+        BOOST_TEST((read(line).empty() && s->warnings.empty()), line);
+    BOOST_TEST(s->report().find("seconds = 5s ") != text.npos);
 }
 
 BOOST_AUTO_TEST_CASE(a_file_is_bounded) {
@@ -181,7 +265,7 @@ BOOST_AUTO_TEST_CASE(a_program_keeps_its_flags_with_our_names) {
     BOOST_TEST((read("[", {}, {"--version"}).empty() && s->wants_version));
     for (auto const* const name : {"--config", "--version", "--check-config"}) {
         add_text(name);
-        BOOST_TEST(read("zone = z", {}, {name, name}) == "");
+        BOOST_TEST(read("zone = z", {}, {name + std::string{"="} + name}) == "");
         BOOST_TEST((text == name && o.zone == "z" && !s->wants_version && !s->wants_check));
     }
     BOOST_TEST((read("", {}, {"--quorate-check-config"}).empty() && s->wants_check));
