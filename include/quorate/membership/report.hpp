@@ -46,7 +46,8 @@ struct wanted_membership {
     /// some, and then stays pending.
     Quorum quorum;
     /// The configuration that this was made from, `at` in a report. If another one is the newest by
-    /// then, the change is refused with membership_changed. None: it replaces whatever there is.
+    /// then, the change is refused with membership_changed, unless the membership is already as
+    /// wanted. None: it replaces whatever there is.
     log_id based_on{};
     /// Asks nobody who it is. Otherwise each node that is new, or shall have another address, must
     /// answer there first: a store that is not there would get a vote, and a wrong address would
@@ -156,6 +157,8 @@ struct membership_report {
     /// has no witness, and if this node does not lead: only the leader knows.
     std::optional<duration> exposed_for{};
     term last_term{};  ///< of the entry at `last_index`; the two tell whose log is newer
+    /// The members that were removed or replaced, as far back as this node's log reaches.
+    codecs::unencoded<std::vector<member_id>> former_members{};
 
     /// The membership as it is, to be altered and asked for. It is based on this report, so the
     /// change is refused if another one comes first.

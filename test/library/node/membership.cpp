@@ -102,6 +102,22 @@ BOOST_AUTO_TEST_CASE(a_lone_first_member_takes_in_two_others) {
     BOOST_TEST(!write.ec);
 }
 
+BOOST_AUTO_TEST_CASE(a_change_that_has_succeeded_succeeds_again) {
+    lone_first_member c;
+    BOOST_REQUIRE(!c.change(1, c.of({1, 2, 3})).ec);
+    BOOST_TEST(c.look(1).former_members->empty());
+    auto const removed = c.look(1).members.back().what.who;
+    auto wanted = c.of({1, 2});
+    wanted.based_on = c.look(1).at;
+    auto const first = c.change(1, wanted);
+    auto const second = c.change(1, wanted);
+    BOOST_TEST((!first.ec && !second.ec && second.value.index == first.value.index));
+    BOOST_REQUIRE(!c.change(1, c.of({1})).ec);
+    BOOST_TEST(c.change(1, wanted).ec == quorate::errc::membership_changed);
+    auto const former = *c.look(1).former_members;
+    BOOST_TEST((former.size() == 2 && former.back() == removed));
+}
+
 BOOST_AUTO_TEST_CASE(what_cannot_be_is_refused_with_the_reason) {
     lone_first_member c;
     auto const before = c[1].status().last_index;

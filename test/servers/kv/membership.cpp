@@ -133,7 +133,9 @@ bool replace_and_grow(cluster& c, writer& w) {
 void shrink(cluster& c, writer& w) {
     check_done(c, {"transfer", "4"}, "node 4 leads");
     check_done(c, {"demote", "5"}, "learners {5}");
+    check_done(c, {"demote", "5"}, "node 5 is a learner already");
     check_done(c, {"remove", "5"}, "majority of {1, 2, 3, 4}");
+    check_done(c, {"add", "3", c.peer_address(3)}, "node 3 is a member already");
     check_done(c, {"remove", "4"}, "majority of {1, 2, 3}");  // the leader itself
     BOOST_TEST(eventually([&] { return c.leader() != 4 && c.leader() != 0; }), c.logs());
     for (std::size_t id : {4U, 5U}) {

@@ -27,6 +27,8 @@
 #include <quorate/types.hpp>
 #include <string>
 #include <utility>
+#include <variant>
+#include <vector>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -163,6 +165,7 @@ public:
                                     .level_possible = own_level() | shared,
                                     .level_known = own_level() | shared};
         r.last_term = raft.state().log.last_id().term;
+        r.former_members = former_members(raft.state().log);
         if (auto const since = raft.exposed_since()) r.exposed_for = pump_.now() - *since;
         if (is_witness(raft.self().store)) r.level_possible = r.level;
         r.configuration.for_each_member([&](membership::member const& m) {
@@ -214,11 +217,40 @@ private:
         return codecs::concat({at.index.value, " of term ", at.term.value});
     }
 
+    [[gnu::cold]] static std::vector<member_id> former_members(core::log_view<quorum> const& log) {
+        std::vector<member_id> former;
+        auto const& newest = *log.configuration();
+        for (auto at = newest.at.index; at;) {
+            auto const earlier = log.configurations_at(at - 1);
+            if (earlier.empty()) break;
+            for (auto const& m : earlier.back().value.current.members)
+                if (!newest.value.is_member(m.who) &&
+                    std::ranges::find(former, m.who) == former.end())
+                    former.push_back(m.who);
+            at = earlier.back().at.index;
+        }
+        return former;
+    }
+
+    [[gnu::cold]] membership::electorate<quorum> wanted_electorate() const {
+        return membership::name_stores(*wanted_, *pump_.raft()->configuration(),
+                                       [&](node_id id) { return questions_.store_of(id); });
+    }
+    /// Whether the call would change nothing, as when it is repeated.
+    [[gnu::cold]] bool is_in_effect(membership::configuration<quorum> const& now) const {
+        if (now.target) return false;
+        auto const decided = membership::make_plan<typename Pump::raft_type::rules_type::terms>(
+            now, wanted_electorate(), {network_.cluster(), wanted_->level});
+        auto const* const plan = std::get_if<0>(&decided);
+        return plan && plan->steps.empty();
+    }
+
     template <class Raft>
     failure check(Raft const& raft) const {
         if (!raft.configuration())
             return {errc::no_leader, "this node does not know the members yet; try again soon"};
-        if (wanted_->based_on != log_id{} && wanted_->based_on != raft.configuration_id())
+        if (wanted_->based_on != log_id{} && wanted_->based_on != raft.configuration_id() &&
+            !is_in_effect(*raft.configuration()))
             return {errc::membership_changed,
                     codecs::concat(
                         {"the membership has changed; retry: the request is based on log index ",
@@ -351,8 +383,7 @@ private:
             for (wanted_member& m : wanted_->members)
                 if (auto zone = questions_.zone_of(m.id); !m.zone && !zone.empty())
                     m.zone = std::move(zone);
-        auto next = membership::name_stores(*wanted_, *raft.configuration(),
-                                            [&](node_id id) { return questions_.store_of(id); });
+        auto next = wanted_electorate();
         auto bad = membership::check_roles(*wanted_, next);
         // A witness knows no level, and the core refers the caller to the leader.
         if (!bad && !is_witness(raft.self().store)) bad = check_level(*raft.configuration(), next);

@@ -106,9 +106,7 @@ private:
         return "this command does not change the membership";
     }
     [[gnu::cold]] std::string add(cluster_request const& r) {
-        if (find(r.id))
-            return name(r.id) +
-                   " is a member already; if it has lost its disk, use the command 'replace'";
+        if (find(r.id)) return add_again(r, *reported(r.id));
         if (auto bad = taken(r); !bad.empty()) return bad;
         if ((r.learner || r.spare) && votes(r.id))
             return name(r.id) +
@@ -129,6 +127,21 @@ private:
                 system_commands();
         return "";
     }
+    /// Succeeds only if the member is what the request would have made it.
+    [[gnu::cold]] std::string add_again(cluster_request const& r, member_report const& old) {
+        if (old.other_store || old.what.address != r.address || old.reachable == reachability::no)
+            return name(r.id) +
+                   " is a member already; if it has lost its disk, use the command 'replace'";
+        // Without a rule to adjust, `add` makes a learner.
+        bool const has_role = r.learner || r.spare ? !votes(r.id) : votes(r.id) || !is_adjustable_;
+        if (!has_role || r.spare != is_spare(r.id) ||
+            r.witness.value_or(false) != is_witness(old.what.who.store) ||
+            r.priority.value_or(old.what.priority) != old.what.priority)
+            return name(r.id) +
+                   " is a member already, with another role or priority; the command 'members' "
+                   "shows them";
+        return is_there(r, old);
+    }
     /// The last missing voter of the pending system puts that system into effect.
     [[gnu::cold]] std::string after_adding_to_sole_voter(cluster_request const& r) {
         auto const is_member = [&](node_id id) { return find(id) != nullptr; };
@@ -142,7 +155,9 @@ private:
         return "";
     }
     std::string remove(cluster_request const& r) {
-        if (!find(r.id) && !votes(r.id)) return unknown(r.id);
+        if (!find(r.id) && !votes(r.id))
+            return had_other_store(r.id) ? done(name(r.id) + " was removed already")
+                                         : unknown(r.id);
         if (votes(r.id) && !is_adjustable_) return needs_system(r.id);
         std::erase_if(wanted_.members, [&](auto const& m) { return m.id == r.id; });
         return votes(r.id) ? without_voter(r.id) : "";
@@ -157,6 +172,10 @@ private:
         if (old) {
             auto const met = old->what.address == r.address ? old->other_store : std::nullopt;
             if (!store) store = met.value_or(store);
+            // The request is repeated if the member has been replaced, and answers at this address.
+            if (!store && had_other_store(r.id) && old->what.address == r.address &&
+                old->reachable == reachability::yes)
+                store = old->what.who.store;
             if (store && store == old->what.who.store) {
                 if (!r.plan)
                     return is_witness(store) == witness ? is_there(r, *old)
@@ -197,11 +216,22 @@ private:
         if (old.reachable != reachability::yes) {
             missed_ = old.reachable == reachability::unknown;
             return text + (missed_ ? ", but has not answered yet" : ", but it does not answer") +
-                   ": start it instead of replacing it";
+                   (r.verb == cluster_verb::replace ? ": start it instead of replacing it"
+                                                    : ": check that it runs");
         }
-        note_ = text + ", and it answers: nothing was done";
+        return done(text + ", and it answers");
+    }
+    /// The membership is as requested. That counts only once it is committed.
+    [[gnu::cold]] std::string done(std::string const& state) {
+        missed_ = !now_.committed;
+        if (missed_) return "the last change is not committed yet; try again";
+        note_ = state + ": nothing was done";
         is_done_ = true;
         return "";
+    }
+    /// Whether a store with this ID was removed or replaced. Without that, the ID may be a typo.
+    bool had_other_store(node_id id) const {
+        return std::ranges::count(*now_.former_members, id, &member_id::id) != 0;
     }
     /// Why the member's present store keeps its seat for now; empty if it does not. If the new
     /// store has answered at the member's own address, it has taken the old one's place.
@@ -231,13 +261,13 @@ private:
     }
     std::string promote(cluster_request const& r) {
         if (!find(r.id)) return unknown(r.id);
-        if (votes(r.id)) return name(r.id) + " is a voter already";
+        if (votes(r.id)) return done(name(r.id) + " is a voter already");
         return is_adjustable_ ? with_voter(r.id) : needs_system(r.id);
     }
     std::string demote(cluster_request const& r) {
         if (!find(r.id)) return unknown(r.id);
         if (votes(r.id)) return is_adjustable_ ? without_voter(r.id) : needs_system(r.id);
-        if (!is_spare(r.id)) return name(r.id) + " is a learner already";
+        if (!is_spare(r.id)) return done(name(r.id) + " is a learner already");
         find(r.id)->spare = false;
         return "";
     }
@@ -312,13 +342,7 @@ private:
         if (r.id == r.to)
             return name(r.id) + " cannot take its own place: name another node to move to";
         if (!has_from && !find(r.to)) return unknown(r.id);
-        if (!has_from) {
-            missed_ = !now_.committed;
-            if (missed_) return "the move is not committed yet; try again";
-            note_ = name(r.to) + " is a member, and " + name(r.id) + " is not: nothing was done";
-            is_done_ = true;
-            return "";
-        }
+        if (!has_from) return done(name(r.to) + " is a member, and " + name(r.id) + " is not");
         if (find(r.to) || votes(r.to))
             return "cannot move from " + name(r.id) + " to " + name(r.to) +
                    ", which is a member already; choose another target, or just remove " +

@@ -27,6 +27,7 @@ quorate::membership_report<Quorum> report(Quorum q, std::uint64_t members) {
     quorate::membership_report<Quorum> r;
     r.configuration.current.quorum = q;
     r.at = {{2}, {77}};
+    r.committed = true;
     for (std::uint64_t id = 1; id <= members; ++id) {
         quorate::membership::member const m{{{id}, {9, id}}, "h:" + std::to_string(id), {id}, 0};
         r.configuration.current.members.push_back(m);
@@ -285,14 +286,47 @@ BOOST_AUTO_TEST_CASE(address_and_priority) {
     BOOST_TEST(is(edit(now, {"PRIORITY", "4", "9"}).error, "not a member"));
 }
 
+BOOST_AUTO_TEST_CASE(a_repeated_request_succeeds_once_it_is_committed) {
+    auto now = report(majority::of(1, 2, 3), 4);
+    now.former_members = std::vector<quorate::member_id>{{{3}, {8, 3}}, {{5}, {9, 5}}};
+    for (auto const& w : {words{"ADD", "3", "h:3"},
+                          {"ADD", "4", "h:4", "LEARNER", "PRIORITY", "0"},
+                          {"PROMOTE", "3"},
+                          {"DEMOTE", "4"},
+                          {"REMOVE", "5"},
+                          {"REPLACE", "3", "h:3"}}) {
+        now.committed = true;
+        auto const again = edit(now, w);
+        BOOST_TEST((again.done && is(again.note, "nothing was done")), w[0] << again.error);
+        now.committed = false;
+        BOOST_TEST((!edit(now, w).done && edit(now, w).soon), w[0]);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_mistake_is_not_taken_for_a_repeated_request) {
+    auto now = report(majority::of(1, 2, 3), 4);
+    now.former_members = std::vector<quorate::member_id>{{{3}, {8, 3}}};
+    for (auto const& w : {words{"ADD", "3", "h:9"},
+                          {"ADD", "3", "h:3", "LEARNER"},
+                          {"ADD", "3", "h:3", "WITNESS"},
+                          {"ADD", "3", "h:3", "PRIORITY", "7"},
+                          {"ADD", "4", "h:4"},
+                          {"ADD", "4", "h:4", "SPARE"},
+                          {"REMOVE", "5"},
+                          {"REPLACE", "2", "h:2"},
+                          {"REPLACE", "3", "h:9"}})
+        BOOST_TEST(edit(now, w).error != "", w[0] << ' ' << w.back());
+    now.members[2].other_store = {7, 3};  // it has lost its disk again
+    BOOST_TEST(is(edit(now, {"ADD", "3", "h:3"}).error, "use the command 'replace'"));
+    BOOST_TEST((edit(now, {"REPLACE", "3", "h:3"}).find(3)->store == quorate::incarnation{7, 3}));
+}
+
 BOOST_AUTO_TEST_CASE(what_cannot_be_is_refused) {
     auto now = report(majority::of(1), 2);
     BOOST_TEST(is(edit(now, {"ADD", "2", "h:9"}).error, "a member already"));
     BOOST_TEST(is(edit(now, {"ADD", "3", "h:2"}).error, "the address of node 2"));
     BOOST_TEST(is(edit(now, {"REMOVE", "1"}).error, "the last voter"));
     BOOST_TEST(is(edit(now, {"DEMOTE", "1"}).error, "the last voter"));
-    BOOST_TEST(is(edit(now, {"DEMOTE", "2"}).error, "is a learner already"));
-    BOOST_TEST(is(edit(now, {"PROMOTE", "1"}).error, "is a voter already"));
     BOOST_TEST(is(edit(now, {"PROMOTE", "3"}).error, "not a member"));
     BOOST_TEST(is(edit(now, {"DEMOTE", "3"}).error, "not a member"));
     BOOST_TEST(is(edit(now, {"REMOVE", "3"}).error, "not a member"));
@@ -335,6 +369,7 @@ BOOST_AUTO_TEST_CASE(a_move_keeps_the_seat_in_any_system) {
 
 BOOST_AUTO_TEST_CASE(a_move_can_be_repeated_but_merges_no_members) {
     auto now = report(majority::of(1, 2, 3), 4);
+    now.committed = false;
     BOOST_TEST(moved(now, 9, 3).soon);
     now.committed = true;
     BOOST_TEST(moved(now, 9, 3).done);
@@ -437,7 +472,7 @@ BOOST_AUTO_TEST_CASE(edits_change_only_the_zone_spare_or_pause_that_they_name) {
     BOOST_TEST(after({"zone", "1", "none"}) == "paused 4b*");
     BOOST_TEST(after({"autopilot", "resume"}) == "active 1a 4b*");
     BOOST_TEST(is(after({"spare", "1"}), "node 1 is a voter: first make it a learner"));
-    BOOST_TEST(is(after({"demote", "5"}), "is a learner already"));
+    BOOST_TEST(edit(now, {"demote", "5"}).done);
     BOOST_TEST(is(after({"zone", "9", "a"}), "node 9 is not a member"));
     now.members[0].announced_zone = "a";
     BOOST_TEST(is(edit(now, {"zone", "1", "c"}).note, "it announces zone a"));
