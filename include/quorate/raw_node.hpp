@@ -15,6 +15,7 @@
 #include <quorate/raw/state_feed.hpp>
 #include <string>
 #include <utility>
+#include <variant>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -100,6 +101,7 @@ public:
         protocol_.begin_flush();
         if constexpr (raw_io<Io>)
             for (int pass = 0; pass < passes_max && protocol_.take_wake(); ++pass) run_pass(io);
+        protocol_.end_flush();
         scope.is_finished = true;
         return error();
     }
@@ -167,6 +169,8 @@ public:
     /// Creates a cluster, unless this node has one. That takes an election timeout, and then waits
     /// until all members answer that they have none. Any or all of the voters may call it. It
     /// completes when this node knows that its cluster has committed an entry.
+    /// After `raw_recovery::import_state` or `recover_from_lost_quorum`, that node must call it. It
+    /// then saves a snapshot; if that fails, `request_snapshot` repeats it.
     /// Errors, after which the node keeps running: wrong_cluster (the others have one without this
     /// store), membership_changed (the list is too old to protect a wiped node),
     /// configuration_invalid, option_invalid, change_in_progress.
@@ -319,10 +323,14 @@ public:
                      .snapshot = feed_.snapshot(),
                      .is_changing = c && (c->target || !raft.is_configuration_committed()),
                      .is_removed = raft.is_removed(),
-                     .members = {}};
+                     .members = {},
+                     .last_term = raft.state().log.last_id().term};
+        auto const* const l = std::get_if<core::leader>(&raft.state().office);
         for (member_id const who : raft.state().voters.members())
             if (auto const seen = raft.progress_of(who))
-                s.members.push_back({who.id, seen->match, seen->reachable});
+                s.members.push_back(
+                    {who.id, seen->match, seen->reachable,
+                     who == s.self ? s.applied : l->peers[s.members.size()].applied});
         return s;
     }
 

@@ -55,6 +55,7 @@ set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.c
     sim/existing_stores.cpp)
 set(nodes library/node/changed_types.cpp library/node/comparing.cpp library/node/instantiation.cpp
     library/node/leader_wait.cpp library/node/levels.cpp library/node/machine_settings.cpp
+    library/node/membership.cpp
     library/node/offices.cpp library/node/reading.cpp library/node/releases.cpp
     library/node/time.cpp library/node/time_firing.cpp library/node/time_limits.cpp
     library/node/time_states.cpp library/node/time_upgrade.cpp library/node/watching.cpp)
@@ -79,6 +80,7 @@ set(parts library/crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/
     unit/membership/configuration.cpp unit/membership/wanted.cpp
     unit/membership/plan.cpp unit/node/retry.cpp unit/node/session.cpp
     unit/machines/session_records.cpp unit/node/session_window.cpp
+    unit/service/admin/membership_edit.cpp
     unit/service/admin/group_removal.cpp unit/service/admin/status_page.cpp
     unit/service/client/address_book.cpp unit/service/client/outcome.cpp
     unit/service/client/nearby_router.cpp
@@ -95,7 +97,8 @@ set(autopilot unit/driver/automatic_start.cpp unit/piloting/decision.cpp unit/pi
 set(catalog unit/cataloging/backup.cpp unit/cataloging/creation.cpp unit/cataloging/decision.cpp
     unit/cataloging/records.cpp unit/cataloging/scheduler.cpp unit/cataloging/seat_planner.cpp
     unit/cataloging/survey.cpp)
-set(raw library/raw/identity.cpp library/raw/requests.cpp library/raw/storage.cpp)
+set(raw library/raw/identity.cpp library/raw/imports.cpp library/raw/requests.cpp
+    library/raw/storage.cpp)
 with_bugs_by_group(noticing autopilot catalog nodes parts raw simulated sockets)
 target_sources(noticing PRIVATE "${tests}/support/boost_json.cpp" "${tests}/support/preloaded.cpp")
 target_include_directories(noticing PRIVATE "${PROJECT_SOURCE_DIR}/example")

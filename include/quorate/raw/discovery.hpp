@@ -11,6 +11,7 @@
 #include <quorate/membership/laws.hpp>
 #include <quorate/membership/rule_check.hpp>
 #include <quorate/quorums/is_shipped.hpp>
+#include <quorate/raw/import.hpp>
 #include <quorate/raw/options.hpp>
 #include <quorate/raw/packet.hpp>
 #include <quorate/raw/protocol.hpp>
@@ -30,7 +31,8 @@ namespace quorate::inline v1::raw {
 /// Then each other member must answer twice that it has no cluster and does not bootstrap. The
 /// second round begins after the first has ended, so all were empty at one moment. A node yields to
 /// a rival with a lower ID by answering like that, and forgetting its own answers. So of two nodes
-/// that list each other, only one can finish (rule: one-first-configuration).
+/// that list each other, only one can finish (rule: one-first-configuration). An importer
+/// never counts as empty, and all others yield to it (rule: initial-states-agree).
 template <class Rules>
 class discovery {
 public:
@@ -69,8 +71,7 @@ public:
         if (replaced && !next_.find(replaced))
             return {errc::unknown_node,
                     codecs::concat({"node ", replaced.value, " is not a member; add it instead"})};
-        if (replaced == p.raft().self().id)
-            return {errc::configuration_invalid, "the leader cannot replace itself; check the ID"};
+        if (replaced == p.raft().self().id) replaced = {};  // this store is the member already
         previous_ = next_.members;
         for (auto& m : previous_)
             if (auto const* known = p.raft().configuration()->current.find(m.who.id))
@@ -89,7 +90,12 @@ public:
         // (rule: answer-names-its-request)
         bool const is_current = m.to == raft.self() && m.start == raft.start() && m.round == round_;
         if (!is_current || !is_asking(p)) return;
-        if (plan_ != 0 && m.excludes) return on_other_store(p, m.from.id);
+        bool const has_data = is_importer(m.from.store) && !cluster;
+        if (has_data && (plan_ == 0 || m.plan == 0 || p.is_importing()))
+            return end(p, errc::configuration_invalid, m.from.id,
+                       "has existing data; bootstrap there with all other nodes empty, or empty "
+                       "its state and storage");
+        if (plan_ != 0 && m.excludes && !has_data) return on_other_store(p, m.from.id);
         if (plan_ != 0 && m.plan != 0 && m.plan != plan_)
             return end(p, errc::configuration_invalid, m.from.id,
                        "bootstraps with other members; give all nodes the same list");
@@ -109,10 +115,13 @@ public:
 
     /// Node `from` has a cluster, of which this store is not a member.
     [[gnu::cold]] void on_other_store(protocol<Rules>& p, node_id from) {
-        if (is_bootstrapping(p))
+        if (plan_ != 0 && is_asking(p))
             end(p, errc::wrong_cluster, from,
-                "has a cluster already, so none was created; keep this node running, and call "
-                "replace_member or change_membership at the leader");
+                p.is_importing()
+                    ? "has a cluster already, so nothing was imported; stop or empty all other "
+                      "nodes, and bootstrap again"
+                    : "has a cluster already, so none was created; keep this node running, and "
+                      "call replace_member or change_membership at the leader");
     }
 
     /// Called in each flush.
@@ -131,7 +140,14 @@ private:
 
     bool is_bootstrapping(protocol<Rules>& p) const { return plan_ != 0 && !p.envelope().cluster; }
     bool is_asking(protocol<Rules>& p) const {
-        return plan_ != 0 ? is_bootstrapping(p) : p.requests().survey.has_value();
+        if (plan_ == 0) return p.requests().survey.has_value();
+        return is_bootstrapping(p) && p.first_snapshot().configuration.empty();
+    }
+    /// An import counts as committed at once, so only a later entry shows that a quorum has it.
+    static bool has_committed(protocol<Rules>& p) {
+        auto const& s = p.raft().state();
+        auto const imported = is_importer(s.self.store) ? s.joined : log_index{};
+        return !p.is_importing() && imported < s.known_commit();
     }
 
     /// Sets `next_`, in which only this node has a store.
@@ -172,13 +188,15 @@ private:
     [[gnu::cold]] void answer(protocol<Rules>& p, probe const& question) {
         auto const self = p.raft().self();
         auto plan = is_bootstrapping(p) ? plan_ : 0;
-        if (plan != 0 && plan == question.plan && question.from.id < self.id) {
+        bool const yields = is_importer(question.from.store) || question.from.id < self.id;
+        if (plan != 0 && plan == question.plan && yields && !p.is_importing()) {
             plan = 0;
             restart(p);
         }
         auto const* const c = p.raft().configuration();
+        // An earlier release would take an importer for an empty node.
         p.send({self, question.from, question.start, question.round, plan,
-                c && !c->is_member(question.from)});
+                p.is_importing() || (c && !c->is_member(question.from))});
     }
 
     void restart(protocol<Rules>& p) {
@@ -197,7 +215,7 @@ private:
         auto const& raft = p.raft();
         if (!is_asking(p)) {
             ask_at_ = instant::max();
-            if (raft.state().known_commit()) end(p, check_list(raft.configuration()));
+            if (has_committed(p)) end(p, check_list(raft.configuration()));
             return;
         }
         if (plan_ == 0 && (!p.leads() || term_ != raft.current_term()))
@@ -255,6 +273,11 @@ private:
         if (std::exchange(previous_, next_.members) != next_.members) return next_round(p);
         membership::configuration<quorum> first{next_, std::nullopt};
         membership::number_members(first);
+        if (p.is_importing()) {
+            p.first_snapshot() = {{p.raft().first_entry(first).term, {}},
+                                  core::payload_of<Rules>(first)};
+            return p.wake();
+        }
         system_entropy const random;
         p.log().bind({random(), random()});
         p.step([&](auto& raft, auto& out) { raft.bootstrap(std::move(first), p.now(), out); });

@@ -74,11 +74,12 @@ public:
         batches_[waiting_].items.push_back({number, buffer().size()});
     }
 
-    /// Calls `f(number, bytes)` for each frame. What `f` pushes waits for the next call.
+    /// Calls `f(number, bytes)` for each frame, and returns their total size. What `f` pushes waits
+    /// for the next call.
     template <class F>
-    void drain(F f) {
+    std::size_t drain(F f) {
         auto& leaving = batches_[waiting_];
-        if (leaving.items.empty()) return;
+        if (leaving.items.empty()) return 0;
         waiting_ ^= 1U;
         std::size_t begin = 0;
         for (auto const& [number, end] : leaving.items) {
@@ -88,6 +89,12 @@ public:
         leaving.items.clear();
         leaving.bytes.clear();
         if (size() == 0) waiting_ ^= 1U;  // that buffer is still in the processor's cache
+        return begin;
+    }
+
+    /// Frees the memory unless a frame waits. Must not be called during `drain`.
+    void shrink() {
+        if (size() == 0) batches_ = {};
     }
 
 private:

@@ -66,6 +66,17 @@ public:
         return sum;
     }
 
+    /// The index after which the entries up to `upto` take about `bytes_max`; 0 if all take less.
+    log_index start_of_last(std::uint64_t bytes_max, log_index upto) const {
+        std::uint64_t sum = 0;
+        for (auto i = ranges_.size(); i-- != 0;) {
+            if (upto < ranges_[i].first) continue;
+            sum += ranges_[i].bytes;
+            if (bytes_max <= sum) return ranges_[i].first - 1;
+        }
+        return {};
+    }
+
 private:
     std::vector<range> ranges_;  // ascending in index and key
     log_index last_;             // of the log

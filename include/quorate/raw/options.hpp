@@ -4,6 +4,7 @@
 #define QUORATE_RAW_OPTIONS_HPP
 
 #include <cstdint>
+#include <quorate/codecs/added_fields.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/options.hpp>
 #include <quorate/types.hpp>
@@ -34,7 +35,8 @@ struct raw_options {
     /// `save_snapshot` is called whenever this many bytes of entries were applied. 0 means that
     /// only `request_snapshot` causes that call.
     std::uint64_t snapshot_bytes = 64U << 20U;
-    /// Compaction keeps this many entries before the snapshot, for members that lag a little.
+    /// Compaction keeps this many entries before the snapshot, for members that lag a little, but
+    /// at most about `snapshot_bytes` of them, or 64 MiB if that is 0.
     std::uint64_t retained_entries = 4096;
     /// A leader keeps the entries after a snapshot that a member fetches, up to about this size.
     std::uint64_t held_bytes_max = std::uint64_t{4} << 30U;
@@ -59,6 +61,8 @@ struct raw_status {
         node_id id;
         log_index match;  ///< it durably holds the leader's log up to here
         reachability reachable = reachability::unknown;
+        /// How far it had applied the log when it last answered a heartbeat.
+        codecs::unencoded<log_index> applied{};
     };
 
     member_id self;      ///< the ID, and the store's UUID
@@ -73,6 +77,9 @@ struct raw_status {
     bool is_changing = false;     ///< a membership change is unfinished
     bool is_removed = false;      ///< the node knows that it is no longer a member
     std::vector<member> members;  ///< empty unless this node leads
+    /// The term of the entry at `last_index`. Of two logs, the one with the higher `last_term` is
+    /// newer, and then the one with the higher `last_index`.
+    codecs::unencoded<quorate::term> last_term{};
 };
 
 }  // namespace quorate::inline v1

@@ -13,6 +13,8 @@
 #include <quorate/entropy.hpp>
 #include <quorate/membership/rule_check.hpp>
 #include <quorate/quorums/is_shipped.hpp>
+#include <quorate/raw/import.hpp>
+#include <quorate/raw/load_meter.hpp>
 #include <quorate/raw/options.hpp>
 #include <quorate/raw/packet.hpp>
 #include <quorate/raw/record_loader.hpp>
@@ -35,6 +37,10 @@ namespace quorate::inline v1::raw {
     system_entropy const random;
     auto state = found.state.value_or(hard_state{});
     if (!found.state) state.self = {options.id, {random(), random()}};
+    if (!is_importing(state) && (state.cluster ? state.cluster == found.lost : found.has_data)) {
+        state.self.store = as_importer(state.self.store);
+        state.joined = {};
+    }
     state.name = options.cluster;
     state.start = {state.start.value + 1};
     state.nonce = random();
@@ -55,7 +61,8 @@ public:
           log_{found, next_start(found, options_), options_.cache_bytes_max},
           raft_{options_.core, start_state(found), seed + options_.id.value, now},
           now_{now},
-          sealed_at_{now} {
+          sealed_at_{now},
+          load_{now} {
         auto const names = codecs::concat({quorum::name, " ", Rules::terms::name});
         policies_ = codecs::crc32c(0, std::as_bytes(std::span{names}));
         if constexpr (!quorums::is_shipped<quorum>)
@@ -71,7 +78,12 @@ public:
     pending_requests& requests() { return requests_; }
     failure const& error() const { return error_; }
     instant now() const { return now_; }
-    raw::envelope envelope() const { return {options_.cluster, policies_, log_.state().cluster}; }
+    bool is_importing() const { return raw::is_importing(log_.state()); }
+    raw::first_snapshot& first_snapshot() { return first_snapshot_; }
+    /// A survivor has left the cluster to which its log belongs.
+    raw::envelope envelope() const {
+        return {options_.cluster, policies_, is_importing() ? cluster_id{} : log_.state().cluster};
+    }
     bool is_loading() const { return static_cast<bool>(loader_.wanted()); }
     bool leads() const { return raft_.current_role() == role::leader; }
 
@@ -109,6 +121,7 @@ public:
     /// Begins a request, or says why it is rejected (rule: what-waits-is-bounded).
     errc admit(instant now) {
         if (!advance(now)) return errc::not_running;
+        load_.add(entry_header_size);  // about what a waiting request takes
         return requests_.size() < options_.requests_max ? errc::ok : errc::queue_full;
     }
 
@@ -125,6 +138,9 @@ public:
 
     /// Takes a message for the core that has passed `check_address`.
     failure receive(packet const& p) {
+        if (is_importing())  // (rule: initial-states-agree)
+            return refusal(errc::wrong_cluster, p.message.from.id,
+                           "would overwrite this node's data; bootstrap here, or empty this node");
         if (queue_max <= std::max(outbox_.size(), log_.pending_records()))
             return request_error(errc::queue_full);
         entry_runs entries;
@@ -166,10 +182,12 @@ public:
     }
     void end_fetch() { fetch_ = {}; }
 
-    void applied(log_index upto) { raft_.applied(upto); }
+    /// An importer's state is ahead of its log.
+    void applied(log_index upto) { raft_.applied(std::min(upto, raft_.commit())); }
 
     void loaded(std::uint64_t key, bytes_view record) {
         auto const wanted = loader_.wanted();
+        load_.add(record.size());
         if (auto bad = loader_.add(key, record, raft_.self().store)) return fail(std::move(bad));
         if (wanted && !loader_.wanted() && !read(wanted, 1, 1, runs_))
             fail(bad_record(key, "or one near it differs from what was stored"));
@@ -214,7 +232,7 @@ public:
     /// Nothing leaves before the node would remember who has sent it (rule: bound-by-name).
     template <class F>
     void drain_messages(F send) {
-        if (log_.is_identity_durable()) outbox_.drain(send);
+        if (log_.is_identity_durable()) load_.add(outbox_.drain(send));
     }
     /// The node from which a snapshot should be fetched; none if there is nothing to fetch.
     node_id take_fetch() {
@@ -226,7 +244,7 @@ public:
     void drain_records(F store) {
         bool const is_idle = sealed_at_ + options_.core.election_timeout <= now_;
         if (log_.has_staged() || (is_idle && log_.stored_commit() < raft_.commit())) seal();
-        log_.drain(store);
+        load_.add(log_.drain(store));
     }
 
     /// Calls `load(first_key, last_key)` if entries are missing. The followers take turns with
@@ -245,7 +263,20 @@ public:
         load(loader_.first_key(), loader_.last_key());
     }
 
+    /// Gives back the memory that a burst has taken (rule: what-waits-is-bounded).
+    void end_flush() {
+        if (load_.take_quiet_period(now_, options_.core.election_timeout)) shrink();
+    }
+
 private:
+    [[gnu::cold]] void shrink() {
+        log_.shrink(options_.cache_bytes_max);
+        outbox_.shrink();
+        requests_.shrink();
+        runs_.clear();
+        if (!is_loading()) loader_ = {};
+    }
+
     /// After a failure, the other members are made from an empty store and valid options.
     [[gnu::cold]] failure check_start(stored_log& found) {
         auto bad = check_options(options_);
@@ -266,7 +297,8 @@ private:
                 .configurations =
                     driver::decode_configurations<Rules>(found.outline.configurations, error_),
                 .joined = s.joined,
-                .held = found.applied,
+                // A survivor treats its whole log as committed.
+                .held = is_importing() ? found.newest.last() : found.applied,
                 .commit = found.newest.commit};
     }
 
@@ -346,6 +378,7 @@ private:
     raft_type raft_;
     instant now_;
     instant sealed_at_;
+    load_meter load_;
     std::uint32_t policies_ = 0;
     core::effects effects_;  // empty between inputs
     core::received_entries<quorum> received_;
@@ -357,6 +390,7 @@ private:
     std::size_t load_turn_ = 0;
     node_id fetch_from_;
     fetch_progress fetch_;
+    raw::first_snapshot first_snapshot_;
     bool is_awake_ = true;
     bool commit_waits_ = false;
     bool commit_may_wait_ = true;

@@ -15,6 +15,7 @@
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/log_stores/memory_tail.hpp>
 #include <quorate/raw/entry_pool.hpp>
+#include <quorate/raw/import.hpp>
 #include <quorate/raw/key_index.hpp>
 #include <quorate/raw/record.hpp>
 #include <quorate/raw/recovery.hpp>
@@ -43,6 +44,8 @@ public:
           durable_key_{newest_.key},
           identity_key_{newest_.key + 1} {
         tail_.reset(state_.base.at.index, kept_);
+        // A survivor applies uncommitted entries, so it must first have left its cluster for good.
+        if (is_importing(state_)) ballot_key_ = identity_key_;
     }
 
     hard_state const& state() const { return state_; }
@@ -107,10 +110,10 @@ public:
         sealed_ = staged_;
     }
 
-    /// Calls `store(key, bytes)` for each new record.
+    /// Calls `store(key, bytes)` for each new record, and returns their total size.
     template <class F>
-    void drain(F store) {
-        records_.drain([&](std::uint64_t key, bytes_view bytes) {
+    std::size_t drain(F store) {
+        return records_.drain([&](std::uint64_t key, bytes_view bytes) {
             given_key_ = key;
             store(key, bytes);
         });
@@ -133,6 +136,18 @@ public:
     std::uint64_t take_first_key() {
         if (durable_.first_key <= discarded_) return 0;
         return discarded_ = durable_.first_key;
+    }
+
+    /// Frees the memory that holds nothing. Must not be called during `drain`.
+    [[gnu::cold]] void shrink(std::uint64_t cache_bytes_max) {
+        if (cache().bytes() == 0) {
+            auto const last = tail_.last();
+            tail_ = log_stores::memory_tail{cache_bytes_max};
+            tail_.reset(state_.base.at.index, last);
+        }
+        pool_ = {};
+        records_.shrink();
+        if (pending_.empty()) pending_ = {};
     }
 
 private:

@@ -9,6 +9,7 @@
 #include <quorate/codecs/printable.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/log_outline.hpp>
+#include <quorate/raw/import.hpp>
 #include <quorate/raw/key_index.hpp>
 #include <quorate/raw/options.hpp>
 #include <quorate/raw/record.hpp>
@@ -30,6 +31,8 @@ struct stored_log {
     key_index keys;
     snapshot_header snapshot;
     log_index applied;
+    bool has_data = false;  ///< see `raw_recovery::import_state`
+    cluster_id lost;        ///< see `raw_recovery::recover_from_lost_quorum`
     failure error;
 
     failure add(std::uint64_t key, bytes_view bytes) {
@@ -80,14 +83,36 @@ struct stored_log {
                 codecs::concat({"the log needs a snapshot of entry ", state->base.at.index.value,
                                 " or later; pass its header to add_snapshot, or copy the "
                                 "snapshot of another member"})};
-        if (newest.last() < applied)
+        bool const imports = (has_data && !cluster()) || (state && is_importing(*state));
+        if (newest.last() < applied && !imports)
             return {errc::store_corrupt,
                     codecs::concat({"the state has entry ", applied.value, ", but the log ends at ",
-                                    newest.last().value, "; empty both, and replace the member"})};
+                                    newest.last().value,
+                                    "; empty both, and replace the member, or begin a new cluster "
+                                    "with import_state"})};
+        if (auto const* const problem = import_problem()) return {errc::store_foreign, problem};
         return {};
     }
 
 private:
+    cluster_id cluster() const { return state ? state->cluster : cluster_id{}; }
+
+    /// Why the program's declarations do not fit this store; null if they do.
+    char const* import_problem() const {
+        bool const is_marked = state && is_importer(state->self.store);
+        bool const has_imported = is_marked && state->joined;
+        if (lost && !has_imported && (lost != cluster() || !newest.last()))
+            return "recover_from_lost_quorum: the storage has no log of that cluster; check the "
+                   "storage, and pass the survivor's status().cluster";
+        if (has_data && cluster() && !applied && !has_imported)
+            return "import_state: this node already has a cluster, whose log does not fit that "
+                   "data; start with an empty state, or with empty storage at all nodes";
+        if (!has_data && is_marked && !cluster() && !snapshot.cluster)
+            return "an import was interrupted; load the data and call import_state again, or "
+                   "empty the storage";
+        return nullptr;
+    }
+
     [[gnu::cold]] failure finish_log() {
         if (!state || state->first_key < chain_begin)  // (rule: lost-is-not-compacted)
             return bad_record(chain_begin - 1, "is missing");
@@ -140,6 +165,23 @@ public:
     /// For a state that survives restarts: the index of the last `apply`, `save_snapshot` or
     /// `restore_snapshot` that it includes. `apply` continues after it.
     void set_applied(log_index index) { log_.applied = index; }
+
+    /// Declares that the state has existing data. Until the node has a cluster, it then joins none,
+    /// and its `bootstrap` creates one from a snapshot of the state. All other members must be
+    /// empty. Call it at each start until `bootstrap` has succeeded; later calls do nothing.
+    /// The node stops with store_foreign if it has a cluster whose log would overwrite the data.
+    void import_state() { log_.has_data = true; }
+
+    /// Leaves the cluster `lost` for good, which is the node's `status().cluster`. The node applies
+    /// its whole log, including uncommitted entries, and then acts as after `import_state`. Writes
+    /// that this log lacks are lost. Once the new cluster exists, the same call does nothing.
+    /// Otherwise the node stops with store_foreign unless its storage has a log of that cluster.
+    void recover_from_lost_quorum(cluster_id lost) {
+        if (!lost && !log_.error)
+            log_.error = {errc::option_invalid,
+                          "recover_from_lost_quorum: pass the survivor's status().cluster"};
+        log_.lost = lost;
+    }
 
     /// Whether a record matches its checksum. It helps to find the torn end of a file.
     static bool is_intact(bytes_view record) {

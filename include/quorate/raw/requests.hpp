@@ -118,6 +118,13 @@ public:
     std::size_t ended() const { return ended_.size(); }
     completion take_ended() { return ended_.take_front(); }
 
+    /// Frees the memory of the empty queues.
+    [[gnu::cold]] void shrink() {
+        for (auto* const queue : {&writes_, &asked_, &confirmed_})
+            if (queue->empty()) *queue = {};
+        if (ended_.empty()) ended_ = {};
+    }
+
 private:
     struct request {
         std::uint64_t tag = 0;

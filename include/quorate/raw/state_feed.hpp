@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/raw/import.hpp>
 #include <quorate/raw/io.hpp>
 #include <quorate/raw/protocol.hpp>
 #include <quorate/raw/record.hpp>
@@ -28,8 +29,9 @@ public:
     [[gnu::cold]] state_feed(protocol<Rules>& p, stored_log const& found)
         : applied_{found.applied}, must_restore_{applied_ < found.snapshot.base.at.index} {
         unsaved_bytes_ = p.log().keys().bytes(found.snapshot.base.at.index, applied_);
-        if (p.error() || !found.snapshot.cluster) return;
-        if (auto bad = adopt(p, found.snapshot)) p.fail(std::move(bad));
+        if (!p.error() && found.snapshot.cluster)
+            if (auto bad = adopt(p, found.snapshot)) p.fail(std::move(bad));
+        wants_save_ = p.is_importing();
     }
 
     log_index applied() const { return applied_; }
@@ -41,7 +43,10 @@ public:
 
     /// Why this snapshot is of no use here.
     [[gnu::cold]] failure check(protocol<Rules> const& p, snapshot_header const& header) const {
-        if (header.cluster != p.envelope().cluster)
+        auto const& own = p.log().state();
+        bool const is_first =
+            p.is_importing() && header.cluster == imported_cluster(own.self.store);
+        if (header.cluster != own.cluster && !is_first)
             return {errc::store_foreign,
                     "the snapshot does not belong to the cluster of this node's log; delete it"};
         if (header.base.at.index < snapshot_.index)
@@ -65,6 +70,8 @@ public:
                                     "check that the storage keeps what it reports as durable"})});
             return p.error();
         }
+        // One record ends an import, so a crash leaves the old cluster or the new one.
+        if (header.cluster != p.log().state().cluster) p.log().bind(header.cluster);
         p.step([&](auto& raft, auto& out) {
             // The snapshot may be newer than the offer, and unknown to the leader that made it
             // (rule: snapshots-bring-their-term).
@@ -103,6 +110,7 @@ public:
 private:
     /// So that a long catch-up leaves time for heartbeats.
     static constexpr int steps_max = 2048;
+    static constexpr std::uint64_t retained_bytes_default = 64U << 20U;
 
     /// Makes one call that concerns the state. False if there is none to make.
     template <class Io>
@@ -111,9 +119,7 @@ private:
         // deposed leader, which contradicts the state (rule: committed-entries-stay).
         if (!p.log().is_ballot_durable()) return false;
         auto const stable = p.raft().stable_index();
-        // The caller could store an older snapshot over the one on which the log relies.
-        bool const may_save = applied_ && snapshot_.index <= applied_;
-        if (must_restore_ || (wants_save_ && may_save)) {
+        if (must_restore_ || (wants_save_ && may_save(p))) {
             if (must_restore_ && stable < snapshot_.index) return false;
             if constexpr (!with_snapshots<Io>) p.fail(no_snapshots());
             else if (must_restore_) restore(p, io);
@@ -134,6 +140,13 @@ private:
         return true;
     }
 
+    bool may_save(protocol<Rules>& p) const {
+        if (p.is_importing())
+            return !p.first_snapshot().configuration.empty() && p.raft().last_index() <= applied_;
+        // The caller could store an older snapshot over the one on which the log relies.
+        return applied_ && snapshot_.index <= applied_;
+    }
+
     bool read_next(protocol<Rules>& p, log_index stable) {
         if (std::exchange(offset_, 0) != 0) run_ = {};
         if (stable <= applied_) return false;
@@ -152,9 +165,20 @@ private:
         wants_save_ = false;
         unsaved_bytes_ = 0;
         writer header;
-        write_snapshot_header(
-            header, {p.envelope().cluster, p.raft().current_term(), p.raft().base_at(applied_)});
+        write_snapshot_header(header, next_header(p));
         io.save_snapshot(applied(), header.view());
+    }
+
+    /// An import takes the next index, so the program's indexes and snapshots keep rising.
+    [[gnu::cold]] snapshot_header next_header(protocol<Rules>& p) {
+        auto const& raft = p.raft();
+        if (!p.is_importing())
+            return {p.envelope().cluster, raft.current_term(), raft.base_at(applied_)};
+        auto& [at, configuration] = p.first_snapshot();
+        if (!at.index) at.index = applied_ = next(applied_);
+        snapshot_header first{imported_cluster(raft.self().store), at.term, {at, {}}};
+        first.base.configurations.push_back({at, configuration});
+        return first;
     }
 
     template <class Io>
@@ -170,7 +194,7 @@ private:
         snapshot_header header;
         auto const bad =
             read_snapshot_header(std::as_bytes(std::span{bytes.data(), bytes.size()}), header);
-        if (bad || header.cluster != p.envelope().cluster || header.base.at != at)
+        if (bad || header.cluster != p.log().state().cluster || header.base.at != at)
             p.fail({errc::store_corrupt,
                     codecs::concat({"restore_snapshot did not return the header of snapshot ",
                                     at.index.value,
@@ -181,7 +205,12 @@ private:
     /// Only `adopt` sets the snapshot, so it is durable (rule: whole-or-no-snapshot).
     [[gnu::cold]] void compact(protocol<Rules>& p) {
         auto const index = snapshot_.index;
-        auto const upto = index - std::min(index.value, p.options().retained_entries);
+        auto const interval = p.options().snapshot_bytes;
+        auto const bytes = interval != 0 ? interval : retained_bytes_default;
+        // Entry 1 always goes, so that a new member gets the snapshot, and with it any data that
+        // the state had before the log.
+        auto const by_count = index - std::min(index.value - 1, p.options().retained_entries);
+        auto const upto = std::max(by_count, p.log().keys().start_of_last(bytes, index));
         p.step([&](auto& raft, auto& out) {
             raft.snapshot_taken({snapshot_, {}}, upto, p.now(), out);
             // A member that receives a snapshot holds the log back (rule: receiving-is-progress).

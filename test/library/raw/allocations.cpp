@@ -6,26 +6,48 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
+#include <cstring>
 #include <new>
+#include <string>
 #include <support/raw_lockstep.hpp>
+#include "rig.hpp"
 
 namespace {
 thread_local std::size_t allocation_count = 0;
+thread_local std::size_t heap_bytes = 0;
+
+/// Each block begins with its size.
+constexpr std::size_t prefix = alignof(std::max_align_t);
+
+void* allocate(std::size_t size) {
+    ++allocation_count;
+    auto* const block = static_cast<char*>(std::malloc(prefix + size));
+    if (!block) return nullptr;
+    std::memcpy(block, &size, sizeof size);
+    heap_bytes += size;
+    return block + prefix;
+}
+void deallocate(void* p) {
+    if (!p) return;
+    auto* const block = static_cast<char*>(p) - prefix;
+    std::size_t size = 0;
+    std::memcpy(&size, block, sizeof size);
+    heap_bytes -= size;
+    std::free(block);
+}
 }  // namespace
 
 // If these were inlined, g++ 12 would warn of a mismatch between new and free.
 [[gnu::noinline]] void* operator new(std::size_t size) {
-    ++allocation_count;
-    if (void* const p = std::malloc(size)) return p;
+    if (void* const p = allocate(size)) return p;
     throw std::bad_alloc{};
 }
 // A sanitizer's own version would not call the one above, and so would not match free.
 [[gnu::noinline]] void* operator new(std::size_t size, std::nothrow_t const&) noexcept {
-    ++allocation_count;
-    return std::malloc(size);
+    return allocate(size);
 }
-[[gnu::noinline]] void operator delete(void* p) noexcept { std::free(p); }
-[[gnu::noinline]] void operator delete(void* p, std::size_t) noexcept { std::free(p); }
+[[gnu::noinline]] void operator delete(void* p) noexcept { deallocate(p); }
+[[gnu::noinline]] void operator delete(void* p, std::size_t) noexcept { deallocate(p); }
 
 BOOST_AUTO_TEST_SUITE(raw_allocations)
 
@@ -61,7 +83,34 @@ void check_steady_state(std::uint64_t width) {
     }
 }
 
+/// What is freed when the node is destroyed, which ends it.
+std::size_t heap_of(raw_rig::test_node& s) {
+    auto const used = [] {
+        auto& cache = quorate::codecs::process_block_cache;
+        while (auto* const block = cache.take(0, ~std::size_t{0}).data) ::operator delete(block);
+        return heap_bytes;
+    };
+    auto const before = used();
+    s.raft.reset();
+    return before - used();
+}
+
 }  // namespace
+
+// (rule: what-waits-is-bounded)
+BOOST_AUTO_TEST_CASE(an_idle_node_frees_the_memory_of_a_burst_and_of_a_catch_up) {
+    raw_rig::cluster c{{.cache_bytes_max = 1U << 16U}};
+    c.bootstrap();
+    c[3].is_cut_off = true;
+    for (int i = 0; i < 5000; ++i) c[1].propose("small", ++c.last_tag);
+    for (int i = 0; i < 3; ++i) c[1].propose(std::string(1U << 19U, 'x'), ++c.last_tag);
+    c.run();
+    c[3].is_cut_off = false;
+    c.run(2500);
+    BOOST_REQUIRE(c[1].has_ended(c.last_tag) && c[3].state == c[1].state);
+    BOOST_TEST(heap_of(c[1]) < 200'000U);  // the core keeps 16 bytes for each write in flight
+    for (std::uint64_t const id : {2U, 3U}) BOOST_TEST(heap_of(c[id]) < 50'000U);
+}
 
 BOOST_AUTO_TEST_CASE(writes_and_reads_allocate_nothing_with_1_in_flight) { check_steady_state(1); }
 BOOST_AUTO_TEST_CASE(writes_and_reads_allocate_nothing_with_64_in_flight) {

@@ -97,6 +97,29 @@ BOOST_AUTO_TEST_CASE(a_wiped_node_with_the_same_seed_must_be_replaced) {
     BOOST_TEST(c[3].state == "ab");
 }
 
+BOOST_AUTO_TEST_CASE(a_request_that_has_succeeded_succeeds_again) {
+    cluster c;
+    c.bootstrap();
+    c[3].wipe();
+    BOOST_REQUIRE(!c[1].raft->replace_member({3}, 1, c.now));
+    c.run(60);
+    BOOST_REQUIRE(!c[1].raft->transfer_leadership({3}, 2, c.now));
+    c.run();
+    auto& raft = *c[3].raft;
+    auto const before = raft.status().last_index;
+    auto const succeeds = [&](failure const& rejection) {
+        c.run();
+        return !rejection && c[3].has_ended(c.last_tag);
+    };
+    BOOST_CHECK(succeeds(raft.replace_member({3}, ++c.last_tag, c.now)));
+    BOOST_CHECK(succeeds(raft.replace_member({2}, ++c.last_tag, c.now)));
+    BOOST_CHECK(succeeds(raft.change_membership(three, ++c.last_tag, c.now)));
+    BOOST_CHECK(succeeds(raft.transfer_leadership({3}, ++c.last_tag, c.now)));
+    BOOST_CHECK(succeeds(raft.bootstrap(three, ++c.last_tag, c.now)));
+    BOOST_CHECK(raft.status().last_index == before);
+    BOOST_CHECK(raft.replace_member({4}, 1, c.now).code == errc::unknown_node);
+}
+
 // (rule: bound-by-name)
 BOOST_AUTO_TEST_CASE(nothing_is_sent_before_the_start_and_the_cluster_are_durable) {
     cluster c;

@@ -4,6 +4,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <quorate/quorums/flexible.hpp>
 #include <utility>
 #include <vector>
 #include "rig.hpp"
@@ -52,6 +53,13 @@ BOOST_AUTO_TEST_CASE(a_voter_becomes_a_learner) {
                                    ++tag, now());
     c.run(60);
     BOOST_CHECK(!error && c[1].has_ended(1) && c[1].has_ended(2));
+}
+
+BOOST_AUTO_TEST_CASE(quorum_systems_are_made_from_a_list_of_ids) {
+    std::vector<node_id> const ids{{1}, {2}, {3}};
+    BOOST_CHECK(majority::of(ids) == majority::make(ids));
+    thresholds const sizes{.commit = 2, .elect = 2};
+    BOOST_CHECK(flexible::of(sizes, ids) == flexible::make(ids, sizes));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

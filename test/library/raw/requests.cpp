@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <stdexcept>
@@ -54,6 +55,36 @@ BOOST_AUTO_TEST_CASE(a_pause_in_apply_holds_back_commands_reads_and_snapshots) {
     c[1].raft->resume_applying();
     c.run();
     BOOST_CHECK(c[1].has_ended(2) && c[1].has_ended(3) && c[1].has_ended(4));
+}
+
+BOOST_AUTO_TEST_CASE(the_status_shows_how_far_each_member_has_applied) {
+    cluster c;
+    c.bootstrap();
+    c[3].raft->pause_applying();
+    c.write("abc");
+    c.run();
+    auto const status = c[1].raft->status();
+    BOOST_REQUIRE(status.members.size() == 3U);
+    for (auto const& m : status.members) {
+        BOOST_CHECK(m.match == status.last_index);
+        BOOST_TEST((m.match - *m.applied) == (m.id == node_id{3} ? 3U : 0U));
+    }
+    BOOST_CHECK(*status.last_term == status.term);
+}
+
+// (rule: what-waits-is-bounded)
+BOOST_AUTO_TEST_CASE(buffers_are_freed_after_a_burst_and_not_under_a_steady_load) {
+    instant now;
+    raw::load_meter meter{now};
+    auto const frees_after = [&](std::uint64_t bytes) {
+        meter.add(bytes);
+        now += std::chrono::seconds{10};
+        bool const frees = meter.take_quiet_period(now, std::chrono::seconds{1});
+        BOOST_CHECK(!meter.take_quiet_period(now, std::chrono::seconds{1}));
+        return frees;
+    };
+    for (std::uint64_t const bytes : {1000U, 600U, 9000U}) BOOST_CHECK(!frees_after(bytes));
+    for (std::uint64_t const bytes : {1000U, 0U}) BOOST_CHECK(frees_after(bytes));
 }
 
 // (rule: read-round-comes-after)

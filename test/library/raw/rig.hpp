@@ -57,6 +57,10 @@ struct basic_node {
     bool answers_loads = true;
     bool is_cut_off = false;
     std::function<void()> on_apply{};
+    std::string data{};  ///< if not empty, each start imports it
+    cluster_id lost{};   ///< if set, each start recovers from it
+    bool saves = true;   ///< otherwise a save only sets `unreported`
+    saved unreported{};
 
     std::string state{};
     std::map<std::uint64_t, errc> ended{};
@@ -71,7 +75,9 @@ struct basic_node {
         for (auto const& [key, record] : disk) recovered.add(key, view(record));
         if (!snapshot.header.empty()) recovered.add_snapshot(view(snapshot.header));
         recovered.set_applied(applied);
-        if (!applied) state.clear();
+        if (!data.empty()) recovered.import_state();
+        if (lost) recovered.recover_from_lost_quorum(lost);
+        if (!applied) state = data;
         ended.clear();
         obsolete_before = 0;
         raft.emplace(options, std::move(recovered), options.id.value, *now);
@@ -115,7 +121,10 @@ struct basic_node {
     void completed(std::uint64_t tag, failure const& error) {
         expect(ended.emplace(tag, error.code).second, "a request completes once");
     }
-    void save_snapshot(log_index, bytes_view header) { keep({text(header), state}); }
+    void save_snapshot(log_index, bytes_view header) {
+        if (saves) keep({text(header), state});
+        else unreported = {text(header), state};
+    }
     void fetch_snapshot(node_id from) { fetch_from = from; }
     std::string const& restore_snapshot(log_index) {
         state = snapshot.state;
@@ -156,6 +165,24 @@ struct basic_cluster {
                 s.raft->tick(now);
                 s.flush();
             }
+        }
+    }
+
+    /// Like `run`, and also copies the snapshots that the nodes ask for.
+    void run_and_fetch(int steps) {
+        for (; steps != 0; --steps) {
+            run(1);
+            for (auto& s : servers)
+                if (auto const from = std::exchange(s.fetch_from, {}))
+                    s.keep((*this)[from.value].snapshot);
+        }
+    }
+
+    /// Restarts all nodes with the default of `retained_entries`.
+    void retain_entries() {
+        for (auto& s : servers) {
+            s.options.retained_entries = raw_options{}.retained_entries;
+            s.start();
         }
     }
 

@@ -2,6 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
+#include <cstddef>
 #include <cstdint>
 #include <string>
 #include "rig.hpp"
@@ -244,6 +245,22 @@ BOOST_AUTO_TEST_CASE(a_slow_fetch_holds_the_log_back_only_within_its_bound) {
         c.run();
         BOOST_TEST((held + 5 < c[1].obsolete_before) == (round == 3));
     }
+}
+
+BOOST_AUTO_TEST_CASE(retained_entries_are_bounded_in_bytes) {
+    std::string const command(300'000, 'x');
+    cluster c{{.snapshot_bytes = 2 * command.size(), .nobody_else = true}};
+    c.retain_entries();
+    c.begin_bootstrap(1, {majority::of(1)});
+    c.run();
+    for (std::uint64_t tag = 1; tag <= 8; ++tag) {
+        c[1].propose(command, tag);
+        c.run(3);
+    }
+    std::size_t commands = 0;
+    for (auto const& [key, record] : c[1].disk)
+        if (c[1].obsolete_before <= key) commands += record.size() / command.size();
+    BOOST_TEST(commands == 2U);
 }
 
 BOOST_AUTO_TEST_CASE(restarts_of_a_durable_state_do_not_postpone_its_snapshot) {
