@@ -87,9 +87,16 @@ inline std::string trouble_of(seen_group const& group, survey const& seen) {
         if (group.is_outdated(r) && r.severity() >= group.worst().severity())
             return host_name(r.host) + " is no longer a member: delete its replica with 'drop'";
     std::string const exposed = guide.is_exposed ? "exposed: " : "";
-    if (auto const& r = group.worst(); !r.trouble.empty()) return exposed + trouble_text(r);
+    auto const is_full = [&](node_id id) { return seen.hosts.at(id).is_full; };
+    // A replica on a full host does not catch up by itself.
+    if (auto const& r = group.worst();
+        !r.trouble.empty() && !(r.trouble == "lagging" && is_full(r.host)))
+        return exposed + trouble_text(r);
     for (auto const id : guide.members)
         if (!seen.hosts.contains(id)) return exposed + host_name(id) + " is missing";
+    for (auto const id : guide.members)
+        if (is_full(id))
+            return exposed + host_name(id) + " is full: free disk space, or raise its limits";
     return guide.is_exposed ? exposed + "it needs a witness to commit" : "";
 }
 

@@ -328,6 +328,13 @@ private:
             return {step_kind::obstacle, s.who.id,
                     "is dead, and no other server can take its replica; add a server, or give its "
                     "seat to a witness (doc/groups.md)"};
+        if (auto const& h = host_of(s); h.responds() && h.is_full)
+            return {step_kind::obstacle, s.who.id,
+                    h.disk.missing() != 0
+                        ? "has a full disk, and no other host can safely take its replica; free "
+                          "space, or add a host"
+                        : "is full, and no other host can safely take its replica; raise "
+                          "--max-live-bytes, free disk space, or add a host"};
         return {step_kind::obstacle, s.who.id,
                 anywhere ? "has no working replica, and a move to another zone would make the "
                            "group less safe; repair it, or add a host in its zone"

@@ -152,6 +152,7 @@ private:
         if (membership::is_valid_zone(m.announced_zone)) s.announced_zone = m.announced_zone;
         s.lacks_autopilot = m.lacks_autopilot;
         s.is_damaged = m.is_damaged && health == server_health::cannot_store;
+        s.is_full = m.is_full && health == server_health::cannot_store;
         s.failed_for = t.timer.failed_for;
         bool const answers = m.reachable == reachability::yes && health != server_health::silent;
         s.can_vote =

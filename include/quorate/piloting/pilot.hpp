@@ -198,9 +198,9 @@ private:
                 continue;
             }
             if (p.successor)
-                p.obstacle =
-                    "no spare can take its place without lowering what the cluster survives; "
-                    "start this server again, or a new one that is no witness";
+                p.obstacle = codecs::concat(
+                    {"no spare can take its place without lowering what the cluster survives; ",
+                     remedy_text(*p.voter), " that is no witness"});
             if (found.obstacle.empty())
                 found.obstacle = codecs::concat({failure_text(*p.voter), ", but ", p.obstacle});
             found.strands_dead_voter = found.strands_dead_voter || is_dead(*p.voter, options_);

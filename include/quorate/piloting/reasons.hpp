@@ -29,9 +29,16 @@ inline std::string name_of(server const& s) {
 inline std::string failure_text(server const& s) {
     assert(s.is_failing());
     if (s.is_damaged) return name_of(s) + " has a damaged state";
+    if (s.is_full) return name_of(s) + " has a full disk";
     return name_of(s) + (s.health == server_health::silent         ? " is silent"
                          : s.health == server_health::cannot_store ? " cannot store the log"
                                                                    : " has a new disk");
+}
+
+/// How an operator gets a working server for the seat of this failing voter.
+inline std::string remedy_text(server const& voter) {
+    return voter.is_full ? "free space on its disk, or start a new server"
+                         : "start this server again, or a new one";
 }
 
 /// Why a member's new disk cannot replace its old one; empty if it can.
@@ -94,9 +101,9 @@ inline std::vector<server const*> candidates_of(situation const& s, autopilot_op
 /// Gives the voter's seat in `seats` to the first candidate that may have it.
 inline prospect find_successor(situation const& s, server const& voter, seating& seats,
                                std::vector<server const*>& candidates) {
-    char const* why = voter.is_damaged
-                          ? "there is no working spare; start a new server, or see doc/repair.md"
-                          : "there is no working spare; start this server again, or a new one";
+    auto const remedy = remedy_text(voter);
+    auto why = "there is no working spare; " +
+               (voter.is_damaged ? "start a new server, or see doc/repair.md" : remedy);
     bool const may_be_unlisted = unlisted_decide(s.quorum, seats);
     auto const weakens = [&, now = seats] {
         auto const most = failures_counted(now.size());
@@ -111,13 +118,11 @@ inline prospect find_successor(situation const& s, server const& voter, seating&
         if (!can_replace(*c, voter)) {
             why = "a witness cannot take the place of a server; start a new server";
         } else if (c->zone != voter.zone && weakens()) {
-            why =
-                "with a spare in its place, a write would be in fewer zones; start this server "
-                "again, or a new one in its zone";
+            why = codecs::concat({"with a spare in its place, a write would be in fewer zones; ",
+                                  remedy, " in its zone"});
         } else if (s.rule && !ruled_seating_of(s, seats)) {
-            why =
-                "the program's rule allows no spare in its place; start this server again, or a "
-                "new one in its zone, or name other voters with `quoratectl rule`";
+            why = codecs::concat({"the program's rule allows no spare in its place; ", remedy,
+                                  " in its zone, or name other voters with `quoratectl rule`"});
         } else if (c->has_failed_change) {
             why = "the last change that used a spare failed; the leader's log has the reason";
         } else if (!may_be_unlisted && unlisted_decide(s.quorum, seats)) {

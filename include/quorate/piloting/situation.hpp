@@ -50,6 +50,7 @@ struct server : autopilot_server {
     bool has_settled = false;        ///< it has not failed for `stable_after`
     std::optional<membership::lent_vote> lent_vote{};  ///< if it holds one
     bool is_damaged = false;  ///< it answers, and its state machine reports damage
+    bool is_full = false;     ///< it answers, and its disk is full
 };
 
 /// A quorum system of any type. Slots are indexes of `seats`. Copies share their remembered

@@ -340,4 +340,12 @@ BOOST_AUTO_TEST_CASE(a_damaged_voter_is_deleted_only_if_its_host_would_take_it_a
     BOOST_TEST((s.next().subject.value == 3 && s.next().missing_bytes == 7));
 }
 
+BOOST_AUTO_TEST_CASE(the_advice_for_a_full_host_names_its_limit) {
+    scene s{"---"};
+    s.host(3).is_full = s.host(3).is_long_full = true;
+    BOOST_TEST(s.next().why().find("--max-live-bytes") != std::string::npos, s.next().why());
+    s.host(3).disk = {.capacity = 1000, .available = 10, .low_mark = 100};
+    BOOST_TEST(s.next().why().starts_with("host 3 has a full disk"), s.next().why());
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -415,4 +415,13 @@ BOOST_AUTO_TEST_CASE(the_margin_knows_of_exposure_and_of_unfilled_votes) {
     BOOST_TEST(piloted(three_voters_and({voter(4)}), five).shown().failures_survived == 1U);
 }
 
+BOOST_AUTO_TEST_CASE(the_advice_for_a_full_voter_names_its_disk) {
+    piloted c{three_voters_and()};
+    c.member(3).is_full = true;
+    c.pass(40s);
+    BOOST_TEST(c.shown().text.ends_with("node 3 has a full disk, but there is no working spare; "
+                                        "free space on its disk, or start a new server"),
+               c.shown().text);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
