@@ -92,7 +92,7 @@ public:
             w.is_expired = true;
             if (w.is_asked) continue;
             w.at->schedule.ask_again(id);
-            enqueue(*w.at, clock::now());
+            resume(id, clock::now());
         }
         advance();
     }
@@ -127,9 +127,11 @@ private:
         std::uint64_t unlike;
         std::string query;
         clock::time_point deadline;
-        bool is_expired = false;    ///< its next answer ends it
-        bool is_asked = false;      ///< it has a read in flight
-        std::uint64_t read_id = 0;  ///< of that read, if it has reached the node
+        bool is_expired = false;           ///< its next answer ends it
+        bool is_asked = false;             ///< it has a read in flight
+        std::uint64_t read_id = 0;         ///< of that read, if it has reached the node
+        clock::duration took{};            ///< by its last query
+        clock::time_point paused_until{};  ///< its key in `paused_`
     };
 
     receiver_pointer const& receiver() {
@@ -198,6 +200,18 @@ private:
             return end(id, reply);
         w.at->cluster = reply.position.cluster;
         w.at->schedule.unchanged(id, reply.position.at);
+        auto const previous = std::exchange(w.took, request.took);
+        auto const pause = watch_pace::own_pause(w.took, previous, paused_.size());
+        if (pause == clock::duration{}) return;
+        w.paused_until = now + pause;
+        paused_.emplace(w.paused_until, id);
+        w.at->schedule.pause(id);
+    }
+    void resume(std::uint64_t id, clock::time_point now) {
+        auto const& w = watches_.at(id);
+        paused_.erase({w.paused_until, id});
+        w.at->schedule.resume(id);
+        enqueue(*w.at, now);
     }
     void end_read(std::uint64_t id, watch& w, clock::time_point now) {
         w.is_asked = false;
@@ -212,6 +226,9 @@ private:
     void advance() {
         flush();
         auto const now = clock::now();
+        while (!paused_.empty() && paused_.begin()->first <= now)
+            resume(paused_.begin()->second, now);
+        if (!paused_.empty()) wake_at(paused_.begin()->first);
         while (!due_.empty()) {
             auto const [due_at, n] = *due_.begin();
             if (auto const at = std::max(due_at, pace_.next_turn()); now < at) return wake_at(at);
@@ -278,6 +295,7 @@ private:
         auto& w = entry.mapped();
         ids_.erase({w.to.get(), w.label.number});
         deadlines_.erase({w.deadline, id});
+        paused_.erase({w.paused_until, id});
         // No limit of the port counts this read any more, so it must not stay at the node.
         if (w.read_id != 0) w.at->node.cancel(w.read_id);
         if (w.is_asked) end_read(id, w, clock::now());
@@ -313,6 +331,7 @@ private:
     std::map<std::uint64_t, watch> watches_;
     std::map<std::pair<reply_receiver const*, std::uint64_t>, std::uint64_t> ids_;
     std::set<std::pair<clock::time_point, std::uint64_t>> deadlines_;
+    std::set<std::pair<clock::time_point, std::uint64_t>> paused_;  ///< the slow watches
     std::uint64_t last_id_ = 0;
     std::size_t query_bytes_ = 0;
     receiver_pointer receiver_;  ///< of the reads of all watches

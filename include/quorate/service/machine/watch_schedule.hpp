@@ -86,7 +86,13 @@ public:
     }
     /// The next round asks this watch even if nothing has changed.
     void ask_again(std::uint64_t id) { stale_.insert(id); }
+    /// Rounds leave this watch out until `resume`. It is then asked if it has missed one.
+    void pause(std::uint64_t id) { paused_.emplace(id, false); }
+    void resume(std::uint64_t id) {
+        if (auto const found = paused_.extract(id); found && found.mapped()) stale_.insert(id);
+    }
     void remove(std::uint64_t id) {
+        paused_.erase(id);
         read_at_.erase(id);
         stale_.erase(id);
         for (auto [at, end] = keys_.equal_range(id); at != end; at = keys_.erase(at))
@@ -136,7 +142,7 @@ public:
         if (now < pause_until_) return {.wake_at = pause_until_};
         step s;
         while (!round_.empty() && !read_at_.contains(round_.back())) round_.pop_back();
-        if (round_.empty()) begin_round();
+        if (round_.empty()) begin_round(now);
         for (; !round_.empty() && s.ask.size() < slice_max; round_.pop_back())
             if (read_at_.contains(round_.back())) s.ask.push_back(round_.back());
         asked_.insert(s.ask.begin(), s.ask.end());
@@ -160,21 +166,30 @@ private:
                 read != read_at_.end() && read->second < changed_at_)
                 stale_.insert(at->second);
     }
-    void begin_round() {
+    void begin_round(time_point now) {
         if (std::exchange(are_all_stale_, false)) {
             may_skip_ = true;
             for (auto const& [id, at] : read_at_)
                 if (at < changed_at_ || stale_.contains(id)) round_.push_back(id);
         } else round_.assign(stale_.begin(), stale_.end());
         stale_.clear();
+        auto const left_out = std::erase_if(round_, [this](std::uint64_t id) {
+            auto const found = paused_.find(id);
+            if (found != paused_.end()) found->second = true;
+            return found != paused_.end();
+        });
+        // No answer will pay for this round.
+        if (left_out != 0 && round_.empty())
+            pause_until_ = budget_.charge(watch_budget::report_price, now);
     }
 
     watch_budget& budget_;
     std::map<std::uint64_t, log_index> read_at_;
     std::vector<std::uint64_t> round_;  ///< not asked yet
     std::set<std::uint64_t> asked_;
-    std::set<std::uint64_t> stale_;                             ///< for the next round
-    std::multimap<std::uint64_t, std::uint64_t> keys_;          ///< of each watch
+    std::map<std::uint64_t, bool> paused_;              ///< and whether each has missed a round
+    std::set<std::uint64_t> stale_;                     ///< for the next round
+    std::multimap<std::uint64_t, std::uint64_t> keys_;  ///< of each watch
     std::set<std::pair<std::uint64_t, std::uint64_t>> by_key_;  ///< key and watch
     log_index changed_at_;  ///< the changes up to here have marked their watches as stale
     log_index goal_;        ///< the reports of changed keys must reach it by `goal_due_`

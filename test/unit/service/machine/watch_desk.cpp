@@ -14,6 +14,7 @@
 #include <string>
 #include <support/served_leases.hpp>
 #include <support/served_machine.hpp>
+#include <thread>
 #include <utility>
 #include <vector>
 
@@ -524,6 +525,31 @@ BOOST_FIXTURE_TEST_CASE(a_watch_gets_the_same_answer_at_its_deadline, desks_at_a
     watches->cancel(*client);
     watches->expire(now + 2h);
     BOOST_TEST((replies.at(3) == errc::cancelled && reads.empty()));
+}
+
+// (rule: watches-are-paced)
+BOOST_AUTO_TEST_CASE(a_watch_that_stays_slow_is_asked_again_after_its_own_pause) {
+    using clock = std::chrono::steady_clock;
+    static constexpr std::chrono::milliseconds query_time{20};
+    static std::vector<clock::time_point> begun;
+    auto slow = desks_with_keys::keyed;
+    slow.answer = [](void const* state, quorate::bytes_view query, machine_result& out) {
+        begun.push_back(clock::now());
+        std::this_thread::sleep_for(query_time);
+        return answer_query<machine>(state, query, out);
+    };
+    desks_with_keys d{slow};
+    for (std::size_t count = 2; count <= 4; ++count) {
+        d.queries_after(tally::add{1});
+        while (begun.size() < count) {
+            d.context.restart();
+            BOOST_REQUIRE(d.context.run() != 0);
+            d.complete_reads();
+        }
+        d.poll();
+    }
+    BOOST_REQUIRE(begun.size() == 4U);
+    BOOST_TEST((begun[2] + 10 * query_time <= begun[3]));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -190,4 +190,35 @@ BOOST_AUTO_TEST_CASE(changed_keys_that_lag_ask_all_watches_and_skip_ahead) {
     BOOST_TEST(s.next(start + 2s).await_change_after.value().value == 950U);
 }
 
+// (rule: watches-are-paced)
+BOOST_AUTO_TEST_CASE(a_stall_costs_little_and_a_slow_watch_pays_for_itself) {
+    watch_pace pace;
+    pace.answered(2s, start);
+    BOOST_TEST((pace.next_turn() <= start + 50ms));
+    BOOST_TEST((watch_pace::own_pause(2s, 1ms, 0) == 0s));
+    BOOST_TEST((watch_pace::own_pause(1ms, 2s, 0) == 0s));
+    BOOST_TEST((watch_pace::own_pause(2s, 2s, 0) == 20s));
+    BOOST_TEST((watch_pace::own_pause(10ms, 10ms, 9) == 1s));
+    BOOST_TEST((watch_pace::own_pause(2s, 2s, 1000) == 60s));
+}
+
+BOOST_AUTO_TEST_CASE(a_paused_watch_delays_no_other_and_misses_no_change) {
+    watch_budget budget;
+    watch_schedule s{budget};
+    for (std::uint64_t id = 1; id <= 3; ++id) {
+        s.set_keys(id, ids{id});
+        s.unchanged(id, {1});
+    }
+    s.pause(1);
+    s.pause(3);
+    s.changed({2}, {1, 2}, {2}, start);
+    BOOST_TEST(s.next(start).ask == ids{2});
+    s.answered(2, start);
+    s.unchanged(2, {2});
+    BOOST_TEST(s.next(start + 1s).await_change_after.value().value == 2U);
+    s.resume(1);
+    s.resume(3);
+    BOOST_TEST(s.next(start + 1s).ask == ids{1});
+}
+
 BOOST_AUTO_TEST_SUITE_END()
