@@ -10,6 +10,7 @@
 #include <quorate/transports/tls_credentials.hpp>
 #include <quorate/transports/tls_session.hpp>
 #include <quorate/transports/tls_watch.hpp>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -27,6 +28,9 @@ struct with_tls : service::any_tls {
         transports::tls_credentials credentials{
             {std::move(certificate_file), std::move(key), std::move(authorities), false}};
         load = [credentials]() mutable { return credentials.load(); };
+        reload = [credentials](std::span<std::string const> hosts) mutable {
+            return credentials.load_for_clients(hosts);
+        };
         begin_session = [credentials] { return make_session(credentials); };
         certificate = [credentials] { return service::expiry_of(credentials); };
     }

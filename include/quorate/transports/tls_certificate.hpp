@@ -64,8 +64,9 @@ inline std::string text_of(ASN1_STRING const* text) {
     return {reinterpret_cast<char const*>(ASN1_STRING_get0_data(text)), size};
 }
 
-/// The alternative names of a certificate (subjectAltName) of one type: GEN_URI, GEN_DNS or
-/// GEN_EMAIL. A name with a zero byte is left out: it would look like another one that ends there.
+/// The alternative names of a certificate (subjectAltName) of one type: GEN_URI, GEN_DNS,
+/// GEN_EMAIL, or GEN_IPADD, which gives 4 or 16 bytes. A text with a zero byte is left out: it
+/// would look like another one that ends there.
 inline std::vector<std::string> alternative_names(X509 const& c, int type) {
     std::vector<std::string> all;
     std::unique_ptr<GENERAL_NAMES, openssl_free<&GENERAL_NAMES_free>> const names{
@@ -73,8 +74,9 @@ inline std::vector<std::string> alternative_names(X509 const& c, int type) {
     for (int i = 0; names && i < sk_GENERAL_NAME_num(names.get()); ++i) {
         auto const* const name = sk_GENERAL_NAME_value(names.get(), i);
         if (name->type != type) continue;
-        auto text = text_of(name->d.ia5);
-        if (text.find('\0') == std::string::npos) all.push_back(std::move(text));
+        auto text = text_of(type == GEN_IPADD ? name->d.ip : name->d.ia5);
+        if (type == GEN_IPADD || text.find('\0') == std::string::npos)
+            all.push_back(std::move(text));
     }
     return all;
 }

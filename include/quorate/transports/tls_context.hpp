@@ -213,7 +213,7 @@ struct validity {
 /// the OpenSSL at hand. Gives the reason if they will refuse it. Its age does not count.
 ///
 /// Between nodes both sides check the certificate, and `valid` becomes the time in which they let
-/// it pass. What clients trust is not known here.
+/// it pass. What clients trust is not known here, so for them the chain that is sent counts.
 inline std::string try_handshake(SSL_CTX& context, bool mutual, validity& valid) {
     using ssl_ptr = std::unique_ptr<SSL, openssl_free<&SSL_free>>;
     static constexpr int rounds_max = 16;  // three, unless the certificates are very long
@@ -253,7 +253,8 @@ inline std::string try_handshake(SSL_CTX& context, bool mutual, validity& valid)
         }
     }
     if (done < 2) return "a test handshake with this certificate did not complete";
-    auto* const way = mutual ? SSL_get0_verified_chain(sides[0].get()) : nullptr;
+    auto* const way =
+        mutual ? SSL_get0_verified_chain(sides[0].get()) : SSL_get_peer_cert_chain(sides[0].get());
     for (int i = 0; i < sk_X509_num(way); ++i) valid.narrow(*sk_X509_value(way, i));
     return "";
 }

@@ -18,7 +18,9 @@
 #include <quorate/transports/tls_certificate.hpp>
 #include <quorate/transports/tls_context.hpp>
 #include <quorate/transports/tls_pem.hpp>
+#include <quorate/transports/tls_renewal.hpp>
 #include <quorate/types.hpp>
+#include <span>
 #include <string>
 #include <system_error>
 #include <utility>
@@ -53,6 +55,8 @@ inline failure complete(tls_files const& f, tls_identity& own) {
     validity valid{certificate};
     auto const why = try_handshake(*own.context, f.mutual, valid);
     own.text = describe(certificate);
+    if (!f.mutual && valid.expires < validity{certificate}.expires)
+        own.text += " with a chain that is valid until " + to_date(valid.expires);
     own.begins = valid.begins;
     own.expires = valid.expires;
     if (why.empty()) return {};
@@ -63,7 +67,7 @@ inline failure complete(tls_files const& f, tls_identity& own) {
 }
 
 inline bool is_of_node(tls_identity const& own, node_id id) {
-    return own.context && names_node(*SSL_CTX_get0_certificate(own.context.get()), {id, {}});
+    return names_node(*SSL_CTX_get0_certificate(own.context.get()), {id, {}});
 }
 
 /// The same files by absolute paths. Symbolic links stay unresolved, since a renewal may switch
@@ -146,40 +150,22 @@ public:
     /// Like `load`, but also fails if the certificate in use names this node, as `names_node`
     /// decides, and the new one does not. Its peers would refuse each new connection.
     failure load_for(node_id self) {
-        if (!shared_)
-            return {
-                errc::certificate_invalid,
-                "TLS: no files were given; construct tls_credentials with a certificate and a key"};
-        auto& s = *shared_;
-        // Otherwise a load that read the old files could end after one that read the new ones.
-        std::lock_guard const one_at_a_time{s.loading};
-        tls_identity fresh;
-        if (auto bad = tls_detail::read_identity(s.files, fresh)) return bad;
-        s.files = tls_detail::with_absolute_paths(s.files);
-        std::lock_guard const lock{s.guard};
-        auto const now = tls_detail::now();
-        s.take_next(now);
-        if (fresh.expires <= now && now < s.loaded.expires)
-            return bad_tls_file("certificate", s.files.certificate,
-                                fresh.text + ": certificate has expired; renew it");
-        if (self && tls_detail::is_of_node(s.loaded, self) && !tls_detail::is_of_node(fresh, self))
-            return bad_tls_file(
-                "certificate", s.files.certificate,
-                codecs::concat({fresh.text,
-                                " does not name this node; use one with URI:quorate://any/",
-                                self.value}));
-        tls_identity kept;
-        bool const must_wait = now < fresh.begins && s.loaded.begins <= now &&
-                               now < s.loaded.expires &&
-                               !tls_detail::keep_certificate(s.files, s.loaded, fresh, kept);
-        if (must_wait) {
-            kept.next = codecs::concat({fresh.text, ", valid from ", to_moment(fresh.begins)});
-            s.next = std::exchange(fresh, std::move(kept));
-        } else {
-            s.next = {};
-        }
-        s.use(std::move(fresh));
-        return {};
+        return load_unless([self](tls_identity const& in_use, tls_identity const& fresh) {
+            if (!self || !tls_detail::is_of_node(in_use, self) ||
+                tls_detail::is_of_node(fresh, self))
+                return std::string{};
+            return codecs::concat(
+                {" does not name this node; use one with URI:quorate://any/", self.value});
+        });
+    }
+
+    /// Like `load`, but also fails if the new certificate would lock out the clients of the one in
+    /// use: it drops one of the `hosts` that they dial, or all of its names, or its intermediate
+    /// certificate.
+    failure load_for_clients(std::span<std::string const> hosts) {
+        return load_unless([hosts](tls_identity const& in_use, tls_identity const& fresh) {
+            return tls_detail::why_clients_refuse(*in_use.context, *fresh.context, hosts);
+        });
     }
 
     /// The files that `load` reads. Waits for a load in progress.
@@ -207,6 +193,41 @@ public:
     }
 
 private:
+    /// `why_refused(in_use, fresh)` ends a sentence about `fresh`; it is empty if that will do.
+    template <class WhyRefused>
+    failure load_unless(WhyRefused why_refused) {
+        if (!shared_)
+            return {
+                errc::certificate_invalid,
+                "TLS: no files were given; construct tls_credentials with a certificate and a key"};
+        auto& s = *shared_;
+        // Otherwise a load that read the old files could end after one that read the new ones.
+        std::lock_guard const one_at_a_time{s.loading};
+        tls_identity fresh;
+        if (auto bad = tls_detail::read_identity(s.files, fresh)) return bad;
+        s.files = tls_detail::with_absolute_paths(s.files);
+        std::lock_guard const lock{s.guard};
+        auto const now = tls_detail::now();
+        s.take_next(now);
+        if (fresh.expires <= now && now < s.loaded.expires)
+            return bad_tls_file("certificate", s.files.certificate,
+                                fresh.text + ": certificate has expired; renew it");
+        if (auto const why = s.loaded.context ? why_refused(s.loaded, fresh) : ""; !why.empty())
+            return bad_tls_file("certificate", s.files.certificate, fresh.text + why);
+        tls_identity kept;
+        bool const must_wait = now < fresh.begins && s.loaded.begins <= now &&
+                               now < s.loaded.expires &&
+                               !tls_detail::keep_certificate(s.files, s.loaded, fresh, kept);
+        if (must_wait) {
+            kept.next = codecs::concat({fresh.text, ", valid from ", to_moment(fresh.begins)});
+            s.next = std::exchange(fresh, std::move(kept));
+        } else {
+            s.next = {};
+        }
+        s.use(std::move(fresh));
+        return {};
+    }
+
     struct state : boost::intrusive_ref_counter<state> {
         explicit state(tls_files f) : files{std::move(f)} {}
 

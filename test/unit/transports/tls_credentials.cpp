@@ -314,4 +314,49 @@ BOOST_AUTO_TEST_CASE(relative_paths_follow_their_links_but_not_the_working_direc
     BOOST_TEST(c.now().text.find("quorate://any/2") != std::string::npos, c.now().text);
 }
 
+BOOST_AUTO_TEST_CASE(a_renewal_must_keep_the_names_that_clients_dial) {
+    authority const a;
+    auto const renew = [&](tls_credentials& c, std::string const& subjects,
+                           std::vector<std::string> const& hosts) {
+        a.make("server", subjects);
+        return c.load_for_clients(hosts).text;
+    };
+    tls_credentials c{{a.path("server.crt"), a.path("server.key"), "", false}};
+    BOOST_TEST(renew(c, "DNS:all.example,DNS:one.a.example,IP:10.0.0.1", {}) == "");
+    for (std::string const host : {"one.a.example", "ONE.a.example.", "10.0.0.1"}) {
+        auto const why = renew(c, "DNS:all.example,DNS:two.a.example,IP:10.0.0.2", {host});
+        BOOST_TEST(why.find("does not name " + host) != std::string::npos, why);
+    }
+    BOOST_TEST(renew(c, "DNS:b.example", {"unnamed"}).find("names none") != std::string::npos);
+    BOOST_TEST(c.version() == 1U);
+    BOOST_TEST(renew(c, "'DNS:*.a.example'", {"one.a.example", "unnamed"}) == "");
+    BOOST_TEST(renew(c, "DNS:one.a.example,IP:10.0.0.1", {}) == "");
+    BOOST_TEST(renew(c, "IP:10.0.0.1", {}) == "");
+}
+
+BOOST_AUTO_TEST_CASE(the_whole_chain_of_a_client_port_counts) {
+    authority const a;
+    a.make("other", "DNS:other");
+    a.openssl(
+        "req -new -newkey ed25519 -noenc -subj /CN=between -keyout between.key -out csr "
+        "-addext basicConstraints=critical,CA:true");
+    a.openssl(
+        "x509 -req -in csr -copy_extensions copy -CA authority.crt -CAkey authority.key "
+        "-days 2 -out between.crt");
+    make_with_key(a, "server", "ed25519", "between");
+    tls_credentials c{{a.path("chain.pem"), a.path("server.key"), "", false}};
+    auto const renew = [&](bool has_intermediate) {
+        tls_test::copy_file(a.path("server.crt"), a.path("chain.pem"));
+        if (has_intermediate) tls_test::copy_file(a.path("between.crt"), a.path("chain.pem"), true);
+        return c.load_for_clients({}).text;
+    };
+    BOOST_TEST(renew(true) == "");
+    BOOST_TEST((c.now().expires <= std::chrono::system_clock::now() + 48h));
+    BOOST_TEST(renew(false).find("append 'CN = between'") != std::string::npos);
+    a.let_expire("between", -60);
+    auto const why = renew(true);
+    BOOST_TEST(why.find("with a chain that is valid until") != std::string::npos, why);
+    BOOST_TEST((why.ends_with("has expired; renew it") && c.version() == 1), why);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

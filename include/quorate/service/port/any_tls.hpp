@@ -41,6 +41,9 @@ struct any_tls {
     std::function<certificate_status()> certificate{};  ///< whether it needs renewal
     bool verifies_clients = false;                      ///< every client must show a certificate
     std::vector<std::string> files{};                   ///< that `load` reads
+    /// Optional. Replaces `load` once the port is open, and refuses a certificate that would lock
+    /// out the clients, who dial these hosts.
+    std::function<failure(std::span<std::string const> hosts)> reload{};
 
     explicit operator bool() const { return static_cast<bool>(load); }
 };
