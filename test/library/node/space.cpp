@@ -238,6 +238,8 @@ BOOST_AUTO_TEST_CASE(calls_for_entries_that_a_full_member_lacks_complete) {
     BOOST_TEST(c.until([&] { return read.calls != 0 && watched; }));
     BOOST_TEST(read.ec == error_code{errc::queue_full});
     BOOST_TEST(watched == error_code{errc::queue_full});
+    for (auto const& ec : {read.ec, watched})
+        BOOST_TEST(quorate::message_of(ec).starts_with("this node's disk is full"));
 }
 
 BOOST_AUTO_TEST_CASE(an_exhausted_member_gets_no_backlog_while_another_member_is_down) {

@@ -1,7 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// Is given one host's address. Writes to each group whose number it reads, and prints the outcome.
+// Is given one host's address. For each group number on its input, it writes, reads the value back,
+// and prints the outcome.
 #include <boost/asio/io_context.hpp>
 #include <chrono>
 #include <cstdint>
@@ -19,9 +20,20 @@ int main(int argc, char** argv) try {
     std::map<std::uint64_t, quorate::client<shard>> groups;
     for (std::uint64_t number = 0; std::cin >> number;) {
         auto& group = groups.try_emplace(number, all.for_group({number})).first->second;
-        group.async_propose(shard::put{"client", "was here"}, [&](quorate::error_code ec, auto...) {
-            std::cout << (ec ? quorate::message_of(ec) : "ok") << '\n' << std::flush;
+        auto const report = [&](quorate::error_code ec, bool is_right) {
+            std::cout << (ec         ? quorate::message_of(ec)
+                          : is_right ? "ok"
+                                     : "wrong value")
+                      << '\n'
+                      << std::flush;
             context.stop();
+        };
+        group.async_propose(shard::put{"client", "was here"}, [&](quorate::error_code ec, auto...) {
+            if (ec) return report(ec, false);
+            group.async_read(shard::get{"client"},
+                             [&](quorate::error_code e, auto const& value, auto...) {
+                                 report(e, value == "was here");
+                             });
         });
         context.restart();
         context.run();

@@ -99,8 +99,8 @@ public:
     }
 
     /// The core's answer: the reads of this token may run at an index, or have failed. Gives how
-    /// many these are.
-    std::size_t released(core::read_released const& r) {
+    /// many these are. `why` may explain the error.
+    std::size_t released(core::read_released const& r, error_code const& why = {}) {
         std::size_t count = settle_doubts(r);
         for (std::size_t i = 0; i < batches_.size(); ++i) {
             auto& b = batches_[i];
@@ -110,7 +110,7 @@ public:
             b.index = r.index;
             if (b.ready && (!newest_ || newest_->asked < b.asked))
                 newest_ = known{b.index, b.asked};
-            if (!b.ready) fail(b, r.error);
+            if (!b.ready) fail(b, why ? why : r.error);
             break;
         }
         drop_ended();

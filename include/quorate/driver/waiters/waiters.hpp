@@ -230,15 +230,19 @@ public:
     /// entries after `last`, so it sends the readers to another node.
     void released(core::read_released r, log_index last) {
         writes().placed(r, machine_.seen());
-        if (r.error == errc::ok && last < r.index && is_disk_full()) r.error = errc::queue_full;
-        watchers.released(r);
-        budget().note_end(r.error, reads().released(r));
+        error_code why;
+        if (r.error == errc::ok && last < r.index && is_disk_full()) {
+            r.error = errc::queue_full;
+            why = full_disk_error();
+        }
+        watchers.released(r, why);
+        budget().note_end(r.error, reads().released(r, why));
     }
     /// Does the same for the reads that already wait for such entries.
     template <class Raft>
     void fail_if_disk_is_full(Raft const& raft) {
         if (reads_ && !reads_->empty() && raft.current_role() != role::leader && is_disk_full())
-            reads().fail_after(raft.last_index(), errc::queue_full);
+            reads().fail_after(raft.last_index(), full_disk_error());
     }
     bool is_disk_full() { return disk_level::full <= disk_level_of(options_.id); }
     /// Role, term or leader changed: what was taken in the office before can no longer end as it
@@ -462,6 +466,15 @@ private:
         return as_error_code(
             errc::no_leader,
             "this node was removed from its cluster: send the request to a member");
+    }
+    static error_code full_disk_error() {
+        static error_code const error = as_error_code(
+            errc::queue_full,
+            log_stores::log_sharer<typename Policies::log_store>
+                ? "this host's disk is full, or it has reached live_bytes_max, so it lacks the "
+                  "newest writes: read at the group's leader"
+                : "this node's disk is full, so it lacks the newest writes: read at another node");
+        return error;
     }
     void bound(read_waiters::batch_type& batch) {
         while (!batch.empty() && options_.reads_max < reads().size() + batch.size()) {

@@ -41,8 +41,8 @@ public:
     void drop() { auto const dropped = std::exchange(all_, {}); }
 
     /// Completes a call without a result. Always true, as `remove_if` wants it.
-    static bool end(Call& c, errc why) {
-        complete(c.op, as_error_code(why), Result{});
+    static bool end(Call& c, error_code const& why) {
+        complete(c.op, why, Result{});
         return true;
     }
 

@@ -87,12 +87,13 @@ public:
             w.asked_to_confirm = w.confirm_at && *w.confirm_at <= now_;
         }
     }
-    /// The core's answer to a question, which may be that of other callers.
-    void released(core::read_released const& r) {
+    /// The core's answer to a question, which may be that of other callers. `why` may explain
+    /// its error.
+    void released(core::read_released const& r, error_code const& why = {}) {
         remove_if([&](watcher& w) {
             if (w.token == 0 || w.token != r.token) return false;
             w.token = 0;
-            return r.error == errc::ok ? on_index(w, r.index) : on_refusal(w, r.error);
+            return r.error == errc::ok ? on_index(w, r.index) : on_refusal(w, why ? why : r.error);
         });
     }
     /// No leader is known any more. Calls that need one find that out by asking now.
@@ -156,7 +157,7 @@ private:
         return give_nothing(w);
     }
     /// No leader has answered. True if the call is complete.
-    bool on_refusal(watcher& w, errc why) const {
+    bool on_refusal(watcher& w, error_code const& why) const {
         w.ask_at = in(w.confirm_at ? retry_pause : times_.doubt_after);
         if (!w.confirm_at) return false;
         if (!w.failing_since) w.failing_since = now_;

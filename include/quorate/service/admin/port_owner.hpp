@@ -23,6 +23,7 @@ struct port_owner : owner_handle {
         node_id id;
         disk_status disk;
         std::vector<std::string> addresses;  ///< at which peers reach the owner
+        bool is_full = false;  ///< it stores no new entries while the others can commit them
     };
 
     char const* noun = "node";  ///< begins each line of the log
@@ -40,6 +41,7 @@ using owner_pointer = std::shared_ptr<port_owner const>;
     owner->status = [status = node.status] {
         auto const now = status();
         port_owner::summary own{now.id, now.disk, {now.address}};
+        own.is_full = disk_level::full <= now.disk.level;
         for (auto const& m : now.members)
             if (m.who.id == now.id) own.addresses.push_back(m.address);
         return own;

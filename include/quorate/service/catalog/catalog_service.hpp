@@ -243,9 +243,10 @@ private:
         if (hosting::group_number_max < group.value ||
             port_.host.why_missing(group).code != errc::wrong_group || !is_in_charge())
             return false;
-        group_referral to{group,
-                          may_redirect(call, is_for_machine) ? url_target(call.request.head) : "",
-                          port_.has_tls};
+        group_referral to{group, "", port_.has_tls};
+        // An operator's request may mean something else at another host, except that for a page.
+        if (is_for_machine || call.route.row->path.empty())
+            to.target = redirect_target(call.request.head, port_.has_tls || port_.trusts_network);
         auto const address =
             is_for_machine ? &link_status::client_address : &link_status::admin_address;
         submit({verb::locate, group_set::only(group).ranges()},
@@ -255,19 +256,12 @@ private:
                        return respond(answer_response(catalog_refusal(found.error, false)));
                    auto const own = port_.host.status();
                    to.asked = own.id;
+                   to.is_disk_hung = own.is_disk_hung;
                    to.host = found.host;
                    to.address = visible_link(own, found.host, is_local).*address;
                    respond(referral_response(to));
                });
         return true;
-    }
-    /// An operator's request may mean something else at another host. Some clients send their token
-    /// wherever they are redirected (rule: credentials-need-trust).
-    bool may_redirect(route_call const& call, bool is_for_machine) const {
-        auto const& head = call.request.head;
-        bool const is_page = call.route.row->path.empty();
-        return (is_for_machine || is_page) && head.count(server_field) == 0 &&
-               (port_.has_tls || port_.trusts_network || head.count("Authorization") == 0);
     }
 
     http_response page(host_status const& own, bool is_local_client) const {

@@ -9,6 +9,7 @@
 #include <quorate/cataloging/request.hpp>
 #include <quorate/hosting/status.hpp>
 #include <quorate/service/admin/answer_json.hpp>
+#include <quorate/service/admin/redirect.hpp>
 #include <quorate/service/admin/visible_addresses.hpp>
 #include <quorate/service/catalog/payloads.hpp>
 #include <quorate/service/catalog/requests.hpp>
@@ -119,6 +120,13 @@ inline link_status visible_link(host_status const& own, node_id to, bool is_loca
     return link;
 }
 
+/// A host whose disk hangs has no links, so its search for a group proves nothing.
+inline http_response hung_disk_response() {
+    return rejection(503, {errc::not_running,
+                           "this host's disk hangs, so it cannot look for the group on other "
+                           "hosts; ask another host"});
+}
+
 /// For a request that is not a change.
 inline http_response catalog_read_response(cataloging::verb what, cataloging::reply const& r,
                                            host_status const& own, bool is_local_client) {
@@ -136,6 +144,7 @@ inline http_response catalog_read_response(cataloging::verb what, cataloging::re
                                        r.changed, r.remaining,
                                        text_or_null(r.obstacle ? error_name(r.obstacle.code) : ""),
                                        text_or_null(r.obstacle.text)});
+    if (!r.host && own.is_disk_hung) return hung_disk_response();
     if (!r.host)
         return rejection(404, {errc::wrong_group,
                                "no other host that responds has this group; check its number"});
@@ -144,33 +153,21 @@ inline http_response catalog_read_response(cataloging::verb what, cataloging::re
         r.host.value, text_or_null(link.client_address), text_or_null(link.admin_address)});
 }
 
-/// Encodes what must not be in a URL, or in a header field (rule: text-stays-text).
-inline std::string url_target(http_head const& head) {
-    std::string out;
-    for (char const c : head.query.empty() ? head.path : head.path + "?" + head.query) {
-        auto const code = static_cast<unsigned char>(c);
-        constexpr std::string_view digits = "0123456789ABCDEF";
-        if (' ' < code && code < 0x7F &&
-            std::string_view{"\"#<>\\^`{|}"}.find(c) == std::string_view::npos)
-            out += c;
-        else out.append({'%', digits[code >> 4U], digits[code & 15U]});
-    }
-    return out;
-}
-
 /// Where a request for a group that this host lacks can go.
 struct group_referral {
     group_id group;
-    std::string target{};  ///< from `url_target`; empty if the client must not be redirected
+    std::string target{};  ///< from `redirect_target`
     bool has_tls = false;
-    node_id host{};         ///< none if no host was found
-    std::string address{};  ///< dialable, or empty
-    node_id asked{};        ///< this host
+    node_id host{};             ///< none if no host was found
+    std::string address{};      ///< dialable, or empty
+    node_id asked{};            ///< this host
+    bool is_disk_hung = false;  ///< of this host
 };
 
 /// quoratectl tells the hosts behind a balancer apart by the text, so it names only the asked one.
 inline http_response referral_response(group_referral const& r) {
     auto const name = group_name(r.group);
+    if (!r.host && r.is_disk_hung) return hung_disk_response();
     if (!r.host)
         return rejection(404,
                          {errc::wrong_group, "no host that responds has a replica of " + name +
@@ -182,16 +179,11 @@ inline http_response referral_response(group_referral const& r) {
                                      "; ask the host that this response names",
                              .host_id = r.host.value,
                              .host_address = text_or_null(r.address)};
-    // The zone of an IPv6 address means nothing to a client.
-    bool const redirects =
-        !r.target.empty() && !r.address.empty() && r.address.find('%') == std::string::npos;
     json_writer out;
-    auto response = json_response(redirects ? 307 : 404,
-                                  write_fields(out.begin_object(), m, omit_nulls).end_object());
+    auto response =
+        json_response(404, write_fields(out.begin_object(), m, omit_nulls).end_object());
     response.error = errc::wrong_group;
-    if (redirects)
-        response.fields = (r.has_tls ? "Location: https://" : "Location: http://") + r.address +
-                          r.target + "\r\n";
+    redirect(response, r.has_tls, r.address, r.target);
     return response;
 }
 

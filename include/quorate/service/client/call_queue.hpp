@@ -165,8 +165,8 @@ public:
     /// Takes the reply to one of its requests in flight.
     void take_reply(std::uint64_t number, reply_message const& reply, instant now) {
         auto const r = take_request(number);
-        if (reply.error == errc::ok) last_rejection_ = errc::ok;
-        else if (is_temporary(reply.error)) last_rejection_ = reply.error;
+        if (reply.error == errc::ok) last_rejection_.clear();
+        else if (is_temporary(reply.error)) last_rejection_ = rejection_line(reply);
         if (r.attempt.serial != 0) take_session_reply(r, reply, now);
         else if (reply.error == errc::ok) take_value(r.call, reply);
         else take_error(r.call, reply.error, error_of(reply), now);
@@ -198,7 +198,7 @@ public:
     void leave(call_lane lane, server_link* link, group_id group, instant now) {
         auto& left = state_of(lane);
         left.cancelled.clear();
-        last_rejection_ = errc::ok;
+        last_rejection_.clear();
         error_code lost;
         requests_.for_each(left.requests, [&](std::uint64_t number, sent_request const& sent) {
             auto const r = sent;
@@ -252,10 +252,16 @@ private:
         if (reply.error != errc::outcome_unknown && is_temporary(reply.error)) return reply.error;
         return driver::as_error_code(reply.error, server_line(reply.error, chars_of(reply.value)));
     }
+    /// Only `queue_full` needs the server's text, to tell a full disk from overload. Other texts
+    /// may name a group, and would soon fill the table of `as_error_code`.
+    static std::string rejection_line(reply_message const& reply) {
+        return server_line(reply.error,
+                           reply.error == errc::queue_full ? chars_of(reply.value) : "");
+    }
     std::string timeout_line(std::string const& trouble) const {
         auto line = "the deadline has passed; " + trouble;
-        if (last_rejection_ == errc::ok) return line;
-        return line + "; the last error was: " + to_string(last_rejection_);
+        if (last_rejection_.empty()) return line;
+        return line + "; the last error was: " + last_rejection_;
     }
 
     static bool needs_no_leader(client_call const& c) {
@@ -460,7 +466,7 @@ private:
     bool has_grown_ = false;  ///< since `shrink`
     instant next_scan_ = instant::max();
     instant next_late_ = instant::max();  ///< no nearby read is late before
-    errc last_rejection_ = errc::ok;      ///< on this connection, unless a result came after it
+    std::string last_rejection_;          ///< on this connection, unless a result came after it
 };
 
 }  // namespace quorate::inline v1::service

@@ -12,6 +12,7 @@
 #include <optional>
 #include <quorate/json.hpp>
 #include <quorate/service/admin/admin_service.hpp>
+#include <quorate/service/admin/redirect.hpp>
 #include <quorate/service/admin/request_json.hpp>
 #include <quorate/service/machine/call_desk.hpp>
 #include <quorate/service/machine/client_views.hpp>
@@ -52,6 +53,7 @@ public:
           views_{std::move(views)},
           desks_{std::move(desks)},
           origins_{std::move(origins)},
+          has_tls_{port.options.tls},
           sessions_{std::make_shared<session_monitor>(
               desks_.calls, desks_.metrics, [hooks = port.hooks](auto const& line) {
                   hooks->log(line, events::severity::warning);
@@ -96,12 +98,21 @@ public:
         if (node_calls served; call.port.refer && desks_.calls->nodes().find(route.group, served) &&
                                call.port.refer(call, true))
             return;
-        if (auto const bad = submit(route, call.request, call.is_local(), call.respond))
+        if (auto const bad = submit(route, call))
             call.respond(refusal_response(bad.code, bad.text));
         if (body_.size() > memory_share::free_bytes) body_ = {};
     }
 
 private:
+    /// What the response needs to know of its request.
+    struct reply_context {
+        machine_route route;
+        json_integers integers{};
+        bool is_local = false;
+        bool is_repeatable = false;  ///< a session makes it safe to send the request again
+        std::string target{};        ///< from `redirect_target`; only for a read at a host
+    };
+
     machine_operations const& machine() const { return desks_.machine.operations; }
 
     /// For a request that `judge` has not seen.
@@ -152,22 +163,27 @@ private:
     }
 
     /// Nothing reaches the node unless the whole request is well-formed.
-    failure submit(machine_route const& route, http_request const& r, bool is_local,
-                   http_responder const& respond) {
+    failure submit(machine_route const& route, route_call const& call) {
         using enum machine_route::kind;
+        auto const& r = call.request;
+        auto const& respond = call.respond;
         request_parameters p;
         if (auto bad = read_parameters(r.head, route, p)) return bad;
         if (auto bad = route.is == set_session_limit ? read_limit(r.body, p.number)
                                                      : read_body(route, r.body))
             return bad;
+        reply_context context{route, p.integers, call.is_local(),
+                              p.session || route.is == open_session};
+        if (route.is_read() && !call.port.routes.layout.redirect.empty())
+            context.target = redirect_target(r.head, has_tls_ || call.port.options.trust_network);
         auto to = std::make_shared<reply_receiver>();
-        to->deliver = [weak = weak_from_this(), route, respond, is_local, integers = p.integers](
+        to->deliver = [weak = weak_from_this(), respond, context = std::move(context)](
                           pending_request const&, reply_message const& reply) {
             auto const self = weak.lock();
             if (!self) return;
             if (reply.error != errc::ok || respond.has_room(reply.value.size()))
-                return respond(self->response_to(route, reply, integers, is_local));
-            if (route.is_read()) return respond(rejection(503, lack_of_memory()));
+                return respond(self->response_to(context, reply));
+            if (context.route.is_read()) return respond(rejection(503, lack_of_memory()));
             auto const bad = dropped_result();
             respond(refusal_response(bad.code, bad.text));
         };
@@ -223,13 +239,22 @@ private:
             w.is = client_write::kind::limit_sessions;
         return w;
     }
-    http_response response_to(machine_route const& route, reply_message const& reply,
-                              json_integers integers, bool is_local) const {
-        if (reply.error != errc::ok)
-            return refusal_response(
-                reply.error, chars_of(reply.value),
-                reply.error == errc::not_leader ? leader_for(route.group, is_local) : "");
-        BOOST_TRY { return reply_response(route, reply, integers); }
+    http_response error_response(reply_context const& to, errc error, std::string_view text) const {
+        if (error == errc::outcome_unknown && to.is_repeatable) text = repeatable_text(text);
+        // A full server stays behind, so the client would repeat the read in vain.
+        bool const needs_leader =
+            error == errc::queue_full && to.route.is_read() && owner_->status().is_full;
+        auto const leader = needs_leader || error == errc::not_leader
+                                ? leader_for(to.route.group, to.is_local)
+                                : "";
+        auto response = refusal_response(error, text, leader);
+        if (needs_leader) redirect(response, has_tls_, leader, to.target);
+        return response;
+    }
+    http_response response_to(reply_context const& to, reply_message const& reply) const {
+        if (reply.error != errc::ok) return error_response(to, reply.error, chars_of(reply.value));
+        auto const& route = to.route;
+        BOOST_TRY { return reply_response(route, reply, to.integers); }
         BOOST_CATCH(...) {
             auto const bad = machine_threw("writing the result");
             return refusal_response(
@@ -244,10 +269,13 @@ private:
         if (auto bad = desks_.calls->nodes().find(group, served)) return bad;
         return owner_->find(group, node);
     }
+    /// Empty unless another server leads, at an address that this client can use.
     std::string leader_for(group_id group, bool is_local_client) const {
         node_handle node;
         if (find_node(group, node)) return "";
-        auto const address = node.status().leader_client_address;
+        auto const status = node.status();
+        if (status.is_leader()) return "";
+        auto const& address = status.leader_client_address;
         return is_dialable(address) && (is_local_client || !is_loopback(address)) ? address : "";
     }
 
@@ -276,6 +304,7 @@ private:
     view_makers views_;
     machine_desks desks_;
     std::vector<std::string> origins_;
+    bool has_tls_;
     std::shared_ptr<session_monitor> sessions_;
     bool is_closed_ = false;
     writer body_;          ///< the command or query of the present request

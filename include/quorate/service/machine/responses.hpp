@@ -6,6 +6,7 @@
 #include <quorate/cluster_time.hpp>
 #include <quorate/codec.hpp>
 #include <quorate/errc.hpp>
+#include <quorate/error_category.hpp>
 #include <quorate/machines/session_table.hpp>
 #include <quorate/node/position.hpp>
 #include <quorate/service/http/message.hpp>
@@ -62,6 +63,14 @@ inline http_response refusal_response(machine_refusal const& r, std::string_view
 inline http_response refusal_response(errc error, std::string_view text,
                                       std::string_view leader = {}) {
     return refusal_response({http_status_of(error), error, text}, leader);
+}
+
+/// The text of an unknown outcome, for a request that is safe to repeat. The default text of that
+/// error advises against a repetition.
+inline std::string_view repeatable_text(std::string_view text) {
+    if (text != to_string(errc::outcome_unknown)) return text;
+    return "the outcome is not known, but sessions make a retry safe: send the same request with "
+           "the same headers, to any server";
 }
 
 /// Precondition: the outcome is neither `executed` nor `opened`.

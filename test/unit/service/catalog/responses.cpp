@@ -35,4 +35,17 @@ BOOST_AUTO_TEST_CASE(a_redirect_has_only_an_encoded_target_and_a_usable_address)
     }
 }
 
+BOOST_AUTO_TEST_CASE(a_host_whose_disk_hangs_does_not_call_a_group_missing) {
+    for (bool const is_hung : {false, true}) {
+        host_status own;
+        own.is_disk_hung = is_hung;
+        for (auto const& response :
+             {referral_response({.group = {7}, .is_disk_hung = is_hung}),
+              catalog_read_response(cataloging::verb::locate, {}, own, true)}) {
+            BOOST_TEST(response.status == (is_hung ? 503U : 404U));
+            BOOST_TEST((response.body.find("disk hangs") != std::string::npos) == is_hung);
+        }
+    }
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -689,4 +689,11 @@ BOOST_AUTO_TEST_CASE(each_bad_option_is_named) {
         !check_client_options({.servers = {"[::1]:1"}, .timeout = std::chrono::hours::max()}));
 }
 
+BOOST_AUTO_TEST_CASE(a_timeout_has_the_servers_reason_for_queue_full) {
+    rig r{{.servers = {"a:1"}}};
+    r.a.rejects = errc::queue_full;
+    auto const text = quorate::message_of(r.end_of(r.call(call_kind::read, "q", 1s), 1s));
+    BOOST_TEST(text.ends_with("the last error was: " + terminal_text("no\x1b")), text);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
