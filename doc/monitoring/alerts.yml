@@ -201,6 +201,15 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }}: its certificate expires soon, or has expired"
+      # Remedy: Revoked tokens still work, and a restart may fail. `quoratectl status` names the file
+      # in `reload_error`; [correct it](tls_howto.md#renewing-a-certificate).
+      - alert: QuorateReloadFails
+        # A key and its certificate may arrive one after the other.
+        expr: quorate_reload_failing == 1
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} cannot reload its access file or a certificate, and uses the old one; run quoratectl status"
       # Remedy: [Free space](repair.md#when-a-disk-runs-low) on that server.
       - alert: QuorateDiskLow
         expr: quorate_disk_low == 1

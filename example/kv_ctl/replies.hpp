@@ -68,7 +68,7 @@ inline quoratectl::seen_server read_info(std::string_view info) {
         .stalled = field("stalled") == "nothing" ? "" : field("stalled"),
         .behind = field("behind") == "yes",
         .note = field("note")};
-    for (auto const* const name : {"snapshot_error", "certificate_warning"})
+    for (auto const* const name : {"snapshot_error", "certificate_warning", "reload_error"})
         if (auto text = field(name); !text.empty()) s.warnings.push_back(std::move(text));
     auto const round_trips = field("round_trips_us");
     for (auto const item : service::split_list(round_trips)) {

@@ -114,7 +114,8 @@ inline std::optional<seen_server> read_status(json_tokens body) {
         .why_unfit = m->repairs ? "it is repairing its log" : m->why_not_ready.value_or(""),
         .applied = m->applied,
         .disk = m->disk.value_or("")};
-    for (auto const& text : {m->snapshot.error, m->certificate_warning})
+    s.reload_error = m->reload_error.value_or("");
+    for (auto const& text : {m->snapshot.error, m->certificate_warning, m->reload_error})
         if (text) s.warnings.push_back(*text);
     return s;
 }

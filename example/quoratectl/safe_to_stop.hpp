@@ -42,6 +42,11 @@ inline std::string why_unsafe(stop_check& check, survey const& seen, node_id id,
     if (!seen.hosts.contains(id) &&
         (is_host || !seen.groups.begin()->second.guide().has_member(id)))
         return "no server with this ID answers: check the ID, and --at" + missing;
+    if (auto const own = seen.hosts.find(id);
+        own != seen.hosts.end() && !own->second.reload_error.empty())
+        return "it could not start again, or not serve, with the files that it has failed to "
+               "reload: " +
+               own->second.reload_error;
     groups_by_text unsafe;
     for (auto const& [number, group] : seen.groups) {
         auto const why = check.why_unsafe(number, group, seen);

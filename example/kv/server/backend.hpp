@@ -34,7 +34,8 @@ struct backend {
     kv_node& node;
     node_handle const& admin;
     backup_desk& backups;
-    std::string const& stopped;  ///< why the node takes no part now; empty while it does
+    std::string const& stopped;       ///< why the node takes no part now; empty while it does
+    std::string const& reload_error;  ///< see `reloader::error`
     std::shared_ptr<client_memory> memory;
     std::chrono::milliseconds election_wait{};  ///< how long a request waits for a leader
     std::int64_t const& saved_at;               ///< when the state was last saved, in Unix time

@@ -186,6 +186,7 @@ inline void put_raft(info_text& out, backend const& b, std::string_view round_tr
         out.number("certificate_expires", status.certificate.expires);
         out.text("certificate_warning", status.certificate.warning);
     }
+    if (!b.reload_error.empty()) out.text("reload_error", b.reload_error);
     std::string members;
     for (auto const& m : status.members)
         members += (members.empty() ? "" : ",") + std::to_string(m.who.id.value) + "=" + m.address;

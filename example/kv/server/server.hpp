@@ -7,6 +7,7 @@
 #include <chrono>
 #include <memory>
 #include <optional>
+#include <quorate/service/port/dialed_hosts.hpp>
 #include <quorate/service/process/client_port.hpp>
 #include <quorate/service/process/operator_ports.hpp>
 #include <quorate/service/process/serve_flags.hpp>
@@ -41,6 +42,7 @@ public:
                    admin_,
                    backups_,
                    process_.why_stopped(),
+                   process_.files.error(),
                    std::make_shared<client_memory>(network.get_executor(), client_bytes_max),
                    std::chrono::milliseconds{o.election_wait},
                    process_.records.saved_at,
@@ -95,7 +97,10 @@ private:
                          .files = {{options_.users}, [this] { return logins_->read_file(); }},
                          .loaded = [this] { use_users(); }});
         }
-        files.add_certificate("--client-tls", client_tls_);
+        auto const& place = process_.place();
+        files.add_client_certificate("--client-tls", client_tls_,
+                                     dialed_hosts(options_.advertise_client, options_.client,
+                                                  {place.advertise, place.listen}));
         files.add_certificate("--peer-tls", peer_tls_, options_.id);
         files.reloaded = [this] {
             clients_.for_each([now = client_tls_.now()](session& s) { s.end_if_changed(now); });

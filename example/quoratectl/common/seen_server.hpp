@@ -40,7 +40,7 @@ struct seen_server {
     std::uint64_t term = 0;
     std::string stalled{};  ///< "disk", "machine", or empty
     bool behind = false;
-    std::vector<std::string> warnings{};  ///< about its snapshots and its certificate
+    std::vector<std::string> warnings{};  ///< about its snapshots and its credentials
     std::string note{};
     std::map<std::uint64_t, std::int64_t> round_trips_us{};  ///< by the id of the other node
     std::optional<service::cluster_view> members{};
@@ -49,6 +49,7 @@ struct seen_server {
     std::string why_unfit{};  ///< why its vote and its log must not be counted on; usually empty
     std::uint64_t applied = 0;
     std::string disk{};  ///< the name of a `quorate::disk_level`; empty if it is not reported
+    std::string reload_error{};
 
     bool leads() const { return role == "leader"; }
     bool runs() const { return state == "running"; }

@@ -87,7 +87,9 @@ inline std::string trouble_of(seen_group const& group, survey const& seen) {
         if (group.is_outdated(r) && r.severity() >= group.worst().severity())
             return host_name(r.host) + " is no longer a member: delete its replica with 'drop'";
     std::string const exposed = guide.is_exposed ? "exposed: " : "";
-    auto const is_full = [&](node_id id) { return seen.hosts.at(id).is_full; };
+    auto const is_full = [&](node_id id) {
+        return seen.hosts.contains(id) && seen.hosts.at(id).is_full;
+    };
     // A replica on a full host does not catch up by itself.
     if (auto const& r = group.worst();
         !r.trouble.empty() && !(r.trouble == "lagging" && is_full(r.host)))

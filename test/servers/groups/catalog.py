@@ -82,7 +82,7 @@ class Fleet:
 
 @contextlib.contextmanager
 def cpp_client(program: str, at: str) -> Iterator[Callable[[int], None]]:
-    """Yields a function that writes to a group, always with the same client."""
+    """Yields a function that writes to a group and reads it, always with the same client."""
     with spawn(program, at, stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True) as process:
         def write(group: int) -> None:
             assert process.stdout
@@ -302,6 +302,9 @@ def protect(f: Fleet, _: argparse.Namespace) -> None:
     f.ctl("autopilot --token-file read", "1 live")
     for line in "plan destroy 1", "autopilot pause", "catalog backup saved", "catalog rebuild":
         f.ctl(f"{line} --token-file read", "needs admin", 1)
+    (f.trial.root / "access").write_text(lines["admin"] + "typing error\n")
+    until("the failed reload", lambda: "line 2" in f.ctl("status --token-file read"))
+    f.trial.ctl("safe-to-stop 1 --wait 1 --token-file read", [1, 2, 3], 1, "could not start again")
     for server in f.trial.running:
         server.stop()
 
@@ -395,6 +398,34 @@ def damaged(f: Fleet, _: argparse.Namespace) -> None:
     expect("last copy" in str(send(host.at, "/v1/groups/3/drop", {})), "group 3 was dropped")
 
 
+def full(f: Fleet, given: argparse.Namespace) -> None:
+    """Host 3 is full, and gets no new entries. It stays ready, so its readers must be served."""
+    f.start(1, 2, 3, more=["--dead-after=2s"])
+    f.await_ready()
+    f.ctl("create 1")
+    f.write([1])
+    f.kill(3)
+    f.start(3, more=["--dead-after=2s", "--max-live-bytes=1"])
+    host, path, key = f.servers[3], "/v1/groups/1/queries/get", {"key": "last"}
+    until("the advice", lambda: "raise --max-live-bytes" in f.ctl("autopilot"))
+    f.ctl("groups trouble", "host 3 is full")
+    f.await_ready()
+    in_parallel([f.servers[1]], [(1, "last")], put)
+    for target in path, f"{path}?unlike={'0' * 16}":
+        status, body, location = until(
+            "a redirect", lambda t=target: (got := send(host.at, t, key))[0] != 503 and got)
+        expect(status == 307 and "disk is full" in body["text"], body)
+        expect(location == f"http://{body['leader_address']}{target}", location)
+        expect(send(body["leader_address"], target, key)[1]["result"] == "last", "the read")
+    for got in (send(host.at, path, key, Authorization="Bearer secret"),
+                send(host.at, path, key, Target_Node_ID="3")):
+        expect(got[0] == 503 and "leader_address" in got[1] and not got[2], got)
+    f.trial.ctl('--group 1 query get {"key":"last"}', [3], text="last")
+    with cpp_client(given.client, host.at) as write_and_read:
+        write_and_read(1)
+    f.kill(3)
+
+
 def descriptors(f: Fleet, _: argparse.Namespace) -> None:
     """With the usual soft limit, clients leave four descriptors for each of 255 other hosts."""
     limits = resource.getrlimit(resource.RLIMIT_NOFILE)
@@ -411,7 +442,7 @@ def descriptors(f: Fleet, _: argparse.Namespace) -> None:
 
 def main() -> None:
     parts = {part.__name__: part for part in (operate, rebuild, adopt, protect, witness, duplicate,
-                                              damaged, descriptors)}
+                                              damaged, full, descriptors)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")

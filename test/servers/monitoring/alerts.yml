@@ -477,6 +477,20 @@ tests:
           - exp_labels: {job: quorate-2, trouble: lost, severity: page}
             exp_annotations: {summary: "quorate-2: 2 groups are lost; run quoratectl autopilot"}
 
+  - name: a reload that keeps failing raises an alert until it succeeds, and a brief one raises none
+    interval: 1m
+    input_series:
+      - {series: 'quorate_reload_failing{job="quorate", instance="a"}', values: '0 1x5 0x5'}
+      - {series: 'quorate_reload_failing{job="quorate", instance="b"}', values: '0 1 1 0x9'}
+    alert_rule_test:
+      - {eval_time: 2m, alertname: QuorateReloadFails}
+      - eval_time: 3m
+        alertname: QuorateReloadFails
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, severity: page}
+            exp_annotations: {summary: "a cannot reload its access file or a certificate, and uses the old one; run quoratectl status"}
+      - {eval_time: 7m, alertname: QuorateReloadFails}
+
   - name: a lack of room raises one alert, also across an election, and a brief one raises none
     interval: 1m
     input_series:

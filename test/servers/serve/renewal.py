@@ -18,7 +18,8 @@ ADA, BOB = "a" * 64, "b" * 64
 
 
 def make_secret(name: str, token: str, node: int = 1) -> None:
-    run(ROOT / "example/certificates", "all", "tls", f"IP:127.0.0.1,URI:quorate://any/{node}")
+    run(ROOT / "example/certificates", "all", "tls",
+        f"DNS:all.example,IP:127.0.0.{node},URI:quorate://any/{node}")
     shutil.copytree("all", name)
     pathlib.Path(name, "access").write_text(f"user admin token {token}\n")
 
@@ -40,6 +41,14 @@ def accepts(s: Server, token: str) -> bool:
     return s.ask("/v1/status", token=token)[0] == 200
 
 
+def reload_error(s: Server, token: str) -> str:
+    return str(s.ask("/v1/status", token=token)[1].get("reload_error") or "")
+
+
+def is_failing(s: Server, token: str) -> bool:
+    return "\nquorate_reload_failing 1\n" in s.ask("/metrics", token=token)[1]
+
+
 def mount(secret: str) -> None:
     os.symlink(secret, "..next")
     os.rename("..next", "..data")
@@ -53,13 +62,15 @@ def links_are_switched(servers: list[Server]) -> None:
         s.await_log("--peer-tls: the new contents are in use")
         assert not accepts(s, ADA)
         assert WARNING not in s.output()
+        assert not reload_error(s, BOB) and not is_failing(s, BOB)
 
 
 def half_written_files_are_not_used(servers: list[Server]) -> None:
     shutil.copy("first/tls.key", "tls.key")
     pathlib.Path("access").write_text(f"user admin token {ADA[:40]}")
     for s in servers:
-        until("a warning for each flag", lambda s=s: s.output().count(WARNING) >= 3)
+        until("a warning for each flag", lambda s=s: s.output().count(WARNING) >= 2)
+        s.await_log("--access: a changed file has no final line end")
         assert shows(s, "second") and accepts(s, BOB) and not accepts(s, ADA[:40])
 
 
@@ -69,15 +80,24 @@ def an_empty_access_file_does_not_hold_up_the_certificate(servers: list[Server])
     for s in servers:
         until("the certificate that fits the key", lambda s=s: shows(s, "first"))
         s.await_log("lists no users")
-        assert accepts(s, BOB)
+        until("only that error", lambda s=s: "-tls" not in reload_error(s, BOB))
+        assert reload_error(s, BOB).startswith("--access: ") and is_failing(s, BOB)
 
 
-def peers_do_not_get_the_certificate_of_another_node(servers: list[Server]) -> None:
+def a_corrected_file_ends_the_error(servers: list[Server]) -> None:
+    shutil.copy("first/access", "access")
+    for s in servers:
+        until("the token", lambda s=s: accepts(s, ADA) and not is_failing(s, ADA))
+        assert not reload_error(s, ADA)
+
+
+def no_port_takes_the_certificate_of_another_node(servers: list[Server]) -> None:
     make_secret("other", ADA, node=2)
-    pathlib.Path("other/access").write_text("")
     mount("other")
     for s in servers:
         s.await_log("does not name this node")
+        s.await_log("does not name 127.0.0.1")
+        assert shows(s, "first")
         s.stop()
         assert s.output().count(WARNING) == 5
 
@@ -99,7 +119,8 @@ def main() -> None:
         links_are_switched(servers)
         half_written_files_are_not_used(servers)
         an_empty_access_file_does_not_hold_up_the_certificate(servers)
-        peers_do_not_get_the_certificate_of_another_node(servers)
+        a_corrected_file_ends_the_error(servers)
+        no_port_takes_the_certificate_of_another_node(servers)
     print("renewal: ok")
 
 

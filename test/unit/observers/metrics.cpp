@@ -11,6 +11,7 @@
 #include <quorate/observers/host_metrics.hpp>
 #include <quorate/observers/metrics.hpp>
 #include <quorate/service/machine/service_metrics.hpp>
+#include <quorate/service/port/reload_metrics.hpp>
 #include <quorate/testing/observer_suite.hpp>
 #include <set>
 #include <sstream>
@@ -420,7 +421,9 @@ BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     check_section("autopilot", to_prometheus(none, leader_with_autopilot()));
     check_section("host", to_prometheus(none, of_host));
     check_section("catalog", of_catalog.take());
-    check_section("service", service::service_metrics{any_service}.text());
+    observers::exposition of_port;
+    service::put_reload_failing(of_port, false);
+    check_section("service", service::service_metrics{any_service}.text() + of_port.take());
     observers::exposition of_kv;
     kv::client_numbers{}.put(of_kv, 0, 0);
     check_page("../example/kv/README.md", of_kv.take());

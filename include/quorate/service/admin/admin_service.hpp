@@ -22,6 +22,7 @@
 #include <quorate/service/http/port.hpp>
 #include <quorate/service/port/access.hpp>
 #include <quorate/service/port/client_memory.hpp>
+#include <quorate/service/port/dialed_hosts.hpp>
 #include <quorate/service/port/drain.hpp>
 #include <quorate/service/port/exposure.hpp>
 #include <quorate/service/process/planned_stop.hpp>
@@ -93,7 +94,8 @@ public:
                 [self](stop_options const& o, callback<> const& stop) {
                     self->stop_on_signal(o, stop);
                 },
-                options_.more_metrics};
+                options_.more_metrics,
+                [hooks = hooks_](std::string text) { hooks->set_reload_error(std::move(text)); }};
     }
 
 private:
@@ -107,6 +109,7 @@ private:
         std::lock_guard const one_at_a_time{reload_guard_};
         std::optional<access_list> fresh;
         auto bad = read_files(fresh, which);
+        if (which == port_files::all) hooks_->set_reload_error(bad.text);
         post_job(strand_, [self = shared_from_this(), fresh = std::move(fresh), bad, which] {
             if (fresh) self->access_ = fresh;
             if (auto const port = self->port_.lock()) port->check_rights();
@@ -152,9 +155,18 @@ private:
         bool const reads_access = !options_.access.empty() && which != port_files::tls;
         bool const reads_tls = options_.tls && which != port_files::access;
         auto bad = reads_access ? read_access_file(access) : failure{};
-        auto const of_tls = reads_tls ? options_.tls.load() : failure{};
+        auto const of_tls = reads_tls ? read_tls_files() : failure{};
         if (bad && of_tls) bad.text += "; " + of_tls.text;
         return bad ? bad : of_tls;
+    }
+    failure read_tls_files() const {
+        auto const& tls = options_.tls;
+        // The first load has no certificate to compare the new one with.
+        if (!tls.reload || address_.empty()) return tls.load();
+        auto hosts =
+            dialed_hosts(options_.advertise, options_.listen, context_.owner->status().addresses);
+        hosts.insert(hosts.end(), options_.hosts.begin(), options_.hosts.end());
+        return tls.reload(hosts);
     }
     failure read_access_file(std::optional<access_list>& access) const {
         access_list list;

@@ -55,7 +55,8 @@ http_response result_response(payloads::text text, Result const& result,
 }
 
 /// GET /v1/status. `of_group`: it was asked for below /v1/groups/ID/.
-[[gnu::cold]] inline http_response status_response(node_status const& s, bool of_group = false) {
+[[gnu::cold]] inline http_response status_response(node_status const& s, bool of_group = false,
+                                                   std::string const& reload_error = {}) {
     auto const why_not = why_not_ready(s);
     auto const& saved = s.snapshots;
     bool const has_witness =
@@ -101,10 +102,12 @@ http_response result_response(payloads::text text, Result const& result,
         .exposed = s.is_leader() && has_witness ? payloads::flag{s.exposed} : std::nullopt,
         .not_compared = s.not_compared ? payloads::flag{true} : std::nullopt,
         .damage = text_or_null(s.damage ? *s.damage : ""),
-        .cluster_name = text_or_null(s.cluster_name ? *s.cluster_name : "")};
+        .cluster_name = text_or_null(s.cluster_name ? *s.cluster_name : ""),
+        .reload_error = text_or_null(reload_error)};
     auto const omits = [](std::string_view name) {
         return name == "resting" || name == "disk" || name == "witness" || name == "exposed" ||
-               name == "not_compared" || name == "damage" || name == "cluster_name";
+               name == "not_compared" || name == "damage" || name == "cluster_name" ||
+               name == "reload_error";
     };
     json_writer out;
     return json_response(200, write_fields(out.begin_object(), m, omits).end_object());

@@ -78,7 +78,9 @@ public:
     }
     void show_status(route_call const& call) {
         show(call, [this](host_status const& status) {
-            return message_response(to_message(status, host_.name, host_.groups_max, phase()));
+            auto m = to_message(status, host_.name, host_.groups_max, phase());
+            m.reload_error = text_or_null(hooks_->reload_error());
+            return message_response(m);
         });
     }
     void show_metrics(route_call const& call) {
@@ -244,7 +246,9 @@ inline constexpr route_layout host_layout{
     .not_found =
         "Rejected: this host has no replica of the group (`wrong_group`), so ask "
         "another host; or it has no such route.",
-    .redirect = "Rejected: this host lacks the group. Send the request to the header Location."};
+    .redirect =
+        "Rejected: this host lacks the group, or is full and cannot answer this read. Send the "
+        "request to the header Location."};
 
 inline failure add_host_routes(host_handle const& host, port_context& port) {
     std::shared_ptr<catalog_port const> catalog;
@@ -274,7 +278,7 @@ inline port_setup setup_of(host_handle const& host) {
     owner->noun = "host";
     owner->status = [status = host.status] {
         auto const now = status();
-        return port_owner::summary{now.id, now.disk, {now.address}};
+        return port_owner::summary{now.id, now.disk, {now.address}, now.is_full};
     };
     owner->find = [host](group_id group, node_handle& found) {
         auto node = host.find(group);

@@ -26,8 +26,8 @@ void probe_node(node_handle const& node, route_call const& call) {
         why_probe_fails(showing_stop(node.status(), call.is_stopping), ForClients)));
 }
 inline void get_node_status(node_handle const& node, route_call const& call) {
-    call.respond(
-        status_response(showing_stop(node.status(), call.is_stopping), bool{call.route.group}));
+    call.respond(status_response(showing_stop(node.status(), call.is_stopping),
+                                 bool{call.route.group}, call.port.hooks->reload_error()));
 }
 inline void get_node_metrics(node_handle const& node, route_call const& call) {
     auto const status = node.status();

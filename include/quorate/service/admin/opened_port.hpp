@@ -28,6 +28,9 @@ struct opened_port {
     std::function<void(stop_options, callback<>)> stop_on_signal{};
     /// The port's `more_metrics`. For a `server`, they begin with those of the service.
     std::function<std::string()> metrics{};
+    /// Sets the failed reloads that the status and the metrics report; empty if there is none. A
+    /// reload of `all` does that itself.
+    std::function<void(std::string)> set_reload_error{};
 };
 
 }  // namespace quorate::inline v1::service

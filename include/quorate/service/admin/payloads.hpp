@@ -127,6 +127,8 @@ struct status {
     text damage{};
     /// The value of `--name`. Absent if the node has none.
     text cluster_name{};
+    /// Why the last reload of an access file or a certificate failed. Absent unless it did.
+    text reload_error{};
 };
 
 struct member {
@@ -290,6 +292,8 @@ struct host_status {
     std::uint64_t exposed = 0;
     /// Its phase. Null unless the host has a catalog, and this port has its routes.
     text catalog{};
+    /// Why the last reload of an access file or a certificate failed.
+    text reload_error{};
 };
 
 struct replica_member {

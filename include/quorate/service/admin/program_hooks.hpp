@@ -11,14 +11,15 @@
 #include <quorate/service/admin/options.hpp>
 #include <quorate/service/http/guard.hpp>
 #include <quorate/service/http/message.hpp>
+#include <quorate/service/port/reload_metrics.hpp>
 #include <quorate/service/text/escape.hpp>
 #include <string>
 #include <utility>
 
 namespace quorate::inline v1::service {
 
-/// The log and the metrics that a program has lent to a port. Every function may be called from
-/// any thread.
+/// The log, metrics and reload errors that a program gives to a port. Every function may be
+/// called from any thread.
 class program_hooks {
 public:
     /// `owner` begins each line of the log, as in "node 1".
@@ -42,8 +43,18 @@ public:
         if (!log_) observers::to_stderr{}(line);
         else if (!is_revoked_) log_.write(line, level);
     }
+    /// Why the last reload of the program's files failed; empty if it did not.
+    std::string reload_error() {
+        std::lock_guard const lock{reload_guard_};
+        return reload_error_;
+    }
+    void set_reload_error(std::string text) {
+        std::lock_guard const lock{reload_guard_};
+        reload_error_ = std::move(text);
+    }
     /// The body of /metrics: `own` and then the counters and the metrics of the program.
     std::string metrics_text(observers::exposition own) {
+        put_reload_failing(own, !reload_error().empty());
         std::lock_guard const lock{guard_};
         if (is_revoked_) return own.take();
         if (numbers_) {
@@ -61,6 +72,8 @@ private:
     observers::metrics::numbers const* numbers_;
     std::mutex guard_;  ///< held while the program's functions run
     bool is_revoked_ = false;
+    std::mutex reload_guard_;  ///< separate, because the program's functions may reload
+    std::string reload_error_;
 };
 
 /// The start of a line of the log about this request: "admin: NAME at ADDRESS: ".

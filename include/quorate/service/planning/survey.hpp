@@ -50,6 +50,7 @@ struct seen_host {
     bool is_witness = false;
     std::uint64_t exposed = 0;  ///< of the groups that it leads
     std::string catalog{};      ///< the name of a `catalog_phase`; empty without a catalog
+    std::string reload_error{};
 };
 
 struct seen_replica {

@@ -5,9 +5,11 @@
 
 #include <functional>
 #include <quorate/failure.hpp>
+#include <quorate/observers/exposition.hpp>
 #include <quorate/observers/metrics.hpp>
 #include <quorate/service/admin/ports.hpp>
 #include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/port/reload_metrics.hpp>
 #include <quorate/service/process/server_process.hpp>
 #include <string>
 #include <utility>
@@ -49,6 +51,11 @@ public:
         answers.why_unfit = [&process, why = std::move(answers.why_unfit)](bool for_clients) {
             auto const& stopped = process.why_stopped();
             return stopped.empty() ? why(for_clients) : stopped;
+        };
+        answers.metrics = [&process, others = std::move(answers.metrics)] {
+            observers::exposition out;
+            put_reload_failing(out, !process.files.error().empty());
+            return others() + out.take();
         };
         auto bad = open_metrics_port(executor, "--metrics", address, std::move(answers), monitors_);
         if (!bad) process.log().info("metrics at http://" + monitors_.address + "/metrics");

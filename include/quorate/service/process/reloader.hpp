@@ -87,16 +87,22 @@ public:
     /// Adds `transports::tls_credentials`, unless they are empty. Those for peers need `self`.
     template <class Credentials>
     void add_certificate(std::string option, Credentials own, node_id self = {}) {
-        if (!own) return;
-        auto const f = own.files();
-        watch({std::move(option),
-               {{f.certificate, f.key, f.authorities},
-                [own, self]() mutable { return own.load_for(self).text; }},
-               [own] { return service::expiry_of(own); }});
+        watch_certificate(std::move(option), own,
+                          [own, self]() mutable { return own.load_for(self).text; });
     }
-    /// Adds the files of a port, which is opened after this call and before the next load.
+    /// Adds the credentials of a program's own client port, whose clients dial these hosts.
+    template <class Credentials>
+    void add_client_certificate(std::string option, Credentials own,
+                                std::vector<std::string> hosts) {
+        watch_certificate(std::move(option), own, [own, hosts = std::move(hosts)]() mutable {
+            return own.load_for_clients(hosts).text;
+        });
+    }
+    /// Adds the files of a port, which is opened after this call and before the next load. The port
+    /// reports `error`.
     void add_port(opened_port const& port, std::string const& access, std::string tls_option,
                   any_tls const& tls) {
+        ports_.push_back(&port);
         auto const loader = [&port](port_files which) {
             return [&port, which] { return port.reload(which).text; };
         };
@@ -108,14 +114,13 @@ public:
     /// or an empty string. Precondition: it is not `running`.
     std::string load() {
         assert(!thread_);
-        std::string all;
-        for (auto& s : sources_) {
-            if (s.files.load() == result::failed)
-                all += codecs::concat({all.empty() ? "" : "; ", s.option, ": ", s.files.error()});
-            else if (s.loaded) s.loaded();
-        }
-        return all;
+        for (auto& s : sources_)
+            if (s.files.load() == result::loaded && s.loaded) s.loaded();
+        return joined_errors();
     }
+    /// One line about the sources whose last reload failed; empty if there is none. The reference
+    /// stays valid and current.
+    std::string const& error() const { return error_; }
     /// Starts to look for changes, unless the last look is in progress. Call it twice a second.
     void poll() {
         if (!thread_ || std::exchange(is_busy_, true)) return;
@@ -137,6 +142,22 @@ public:
 private:
     using result = watched_files::result;
 
+    template <class Credentials>
+    void watch_certificate(std::string option, Credentials const& own,
+                           watched_files::load_function load_files) {
+        if (!own) return;
+        auto const f = own.files();
+        watch({std::move(option),
+               {{f.certificate, f.key, f.authorities}, std::move(load_files)},
+               [own] { return service::expiry_of(own); }});
+    }
+    std::string joined_errors() const {
+        std::string all;
+        for (auto const& s : sources_)
+            if (!s.files.error().empty())
+                all += codecs::concat({all.empty() ? "" : "; ", s.option, ": ", s.files.error()});
+        return all;
+    }
     void wait() {
         signal_.async_wait([this](boost::system::error_code ec, int) {
             if (ec) return;
@@ -152,6 +173,10 @@ private:
             if (s.last == result::failed)
                 log_.warn(codecs::concat(
                     {s.option, ": ", s.files.error(), "; the previous contents stay in use"}));
+            if (s.last == result::postponed)
+                log_.info(s.option +
+                          ": a changed file has no final line end, and may be half written; it is "
+                          "loaded once it has been unchanged for 30 s, or on SIGHUP");
             if (s.last != result::loaded) continue;
             ++loads;
             if (s.loaded) s.loaded();
@@ -160,6 +185,9 @@ private:
                 status.is_expired)
                 log_.warn(status.warning);
         }
+        error_ = joined_errors();
+        for (auto const* const port : ports_)
+            if (port->set_reload_error) port->set_reload_error(error_);
         if (loads != 0 && reloaded) reloaded();
         if (is_forced && loads == sources_.size())
             log_.info("users and certificates were read again");
@@ -171,6 +199,8 @@ private:
     boost::asio::signal_set signal_;
     server_log& log_;
     std::vector<source> sources_;
+    std::vector<opened_port const*> ports_;
+    std::string error_;
     worker_pool* thread_ = nullptr;
     bool is_busy_ = false;     ///< the other thread may use `sources_`
     bool has_signal_ = false;  ///< the next poll loads all sources

@@ -4,13 +4,11 @@
 #define QUORATE_SERVICE_PROCESS_WATCHED_FILES_HPP
 
 #include <array>
-#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
 #include <filesystem>
 #include <functional>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/utf8_path.hpp>
 #include <quorate/service/text/text_file.hpp>
 #include <string>
@@ -28,25 +26,28 @@ class watched_files {
 public:
     /// Changed files must stay the same for so many further polls, so that their writer can finish.
     static constexpr unsigned quiet_polls = 4;
+    /// The same if a file ends within a line. Some tools never end the last line, but half of a
+    /// token or name also parses.
+    static constexpr unsigned open_ended_polls = 60;
     /// A failed load is repeated after so many polls, because its cause may be outside the files.
     static constexpr unsigned retry_polls = 60;
 
-    enum class result : std::uint8_t { nothing_new, loaded, failed };
+    /// `postponed`: the files would have been loaded now, but one of them ends within a line.
+    enum class result : std::uint8_t { nothing_new, loaded, failed, postponed };
     /// Returns what is wrong, or an empty string. After an error, the previous contents must stay
     /// in use.
     using load_function = std::function<std::string()>;
 
     /// Takes the present contents as those in use, so construct it before their first load. Empty
-    /// paths are ignored. Precondition: there are at most 32 paths.
+    /// paths are ignored.
     watched_files(std::vector<std::string> const& paths, load_function load)
         : load_{std::move(load)} {
-        assert(paths.size() <= 32);
         for (auto const& path : paths) {
             std::error_code ec;
             auto const fixed = std::filesystem::absolute(codecs::to_path(path), ec);
             if (!path.empty()) paths_.push_back(ec ? path : codecs::from_path(fixed));
         }
-        seen_ = in_use_ = examine();
+        seen_ = examine();
     }
 
     /// Loads the files as they are now.
@@ -58,45 +59,38 @@ public:
     result poll() {
         auto const now = examine();
         if (std::exchange(seen_, now).digest != now.digest) {
-            polls_left_ = quiet_polls;
-            error_.clear();
+            polls_left_ = now.is_open_ended ? open_ended_polls : quiet_polls;
+            is_tried_ = false;
             return result::nothing_new;
         }
-        if (polls_left_ == 0 || --polls_left_ != 0) return result::nothing_new;
-        bool const is_retry = !error_.empty();
-        auto const cut = describe_cut_file();
-        auto const outcome = conclude(cut.empty() ? load_() : cut);
+        if (polls_left_ == 0) return result::nothing_new;
+        if (--polls_left_ != 0)
+            return !is_tried_ && polls_left_ == open_ended_polls - quiet_polls
+                       ? result::postponed
+                       : result::nothing_new;
+        bool const is_retry = is_tried_;
+        auto const outcome = conclude(load_());
         return is_retry && outcome == result::failed ? result::nothing_new : outcome;
     }
-    /// The reason for the last result, if that was `failed`.
+    /// Why the last load failed; empty if it succeeded.
     std::string const& error() const { return error_; }
 
 private:
     struct contents {
-        std::size_t digest = 0;        ///< of the bytes and permissions of all files
-        std::uint32_t open_ended = 0;  ///< a bit for each file that ends within a line
+        std::size_t digest = 0;      ///< of the bytes and permissions of all files
+        bool is_open_ended = false;  ///< a file ends within a line
     };
 
     result conclude(std::string error) {
         error_ = std::move(error);
         polls_left_ = error_.empty() ? 0 : retry_polls;
-        if (!error_.empty()) return result::failed;
-        in_use_ = seen_;
-        return result::loaded;
-    }
-    /// Half of a token or name still parses. But some tools never end the last line, so only a file
-    /// that has lost its line end is suspect.
-    std::string describe_cut_file() const {
-        for (std::size_t i = 0; i != paths_.size(); ++i)
-            if ((seen_.open_ended & ~in_use_.open_ended & (1U << i)) != 0)
-                return codecs::concat(
-                    {paths_[i], " may be half written: if it is complete, end its last line"});
-        return "";
+        is_tried_ = true;
+        return error_.empty() ? result::loaded : result::failed;
     }
     contents examine() const {
         contents all;
-        for (std::size_t i = 0; i != paths_.size(); ++i)
-            if (!add_to_digest(paths_[i], all.digest)) all.open_ended |= 1U << i;
+        for (auto const& path : paths_)
+            if (!add_to_digest(path, all.digest)) all.is_open_ended = true;
         return all;
     }
     /// False if the file ends within a line. Other faults are left to the load, which names them.
@@ -125,9 +119,9 @@ private:
 
     std::vector<std::string> paths_;
     load_function load_;
-    contents in_use_;
     contents seen_;
     unsigned polls_left_ = 0;  ///< until the next load; 0 if none is due
+    bool is_tried_ = false;    ///< a load has seen the present contents
     std::string error_;
 };
 

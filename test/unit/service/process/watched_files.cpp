@@ -20,10 +20,11 @@ struct two_files {
         std::ofstream{root / name, std::ios::binary} << text;
         return (root / name).string();
     }
-    /// A character for each poll: '.' for nothing new, 'L' for loaded, 'F' for failed.
+    /// A character for each poll: '.' for nothing new, 'L' for loaded, 'F' for failed, 'P' for
+    /// postponed.
     std::string polls(std::size_t count) {
         std::string all;
-        while (all.size() < count) all += ".LF"[static_cast<int>(files.poll())];
+        while (all.size() < count) all += ".LFP"[static_cast<int>(files.poll())];
         return all;
     }
 
@@ -63,19 +64,27 @@ BOOST_FIXTURE_TEST_CASE(each_bad_change_is_reported_once_and_tried_again, two_fi
     fs::remove(root / "key");
     BOOST_TEST(polls(200) == "....F" + std::string(195, '.'));
     write("key", "");
-    BOOST_TEST(polls(5) == "....F");
+    BOOST_TEST((polls(4) == "...." && files.error() == "bad"));
+    BOOST_TEST(polls(1) == "F");
     BOOST_TEST(files.error() == "bad");
     error.clear();
     BOOST_TEST(polls(60).ends_with(".L"));
+    BOOST_TEST(files.error().empty());
 }
 
-BOOST_FIXTURE_TEST_CASE(a_file_that_has_lost_its_line_end_is_loaded_only_on_request, two_files) {
-    auto const path = write("key", "new\nha");
-    BOOST_TEST(polls(100) == "....F" + std::string(95, '.'));
-    BOOST_TEST((loads == 0 && files.error().starts_with(path)));
-    BOOST_TEST((files.load() == watched_files::result::loaded));
+BOOST_FIXTURE_TEST_CASE(a_file_without_a_final_line_end_is_loaded_after_sixty_polls, two_files) {
+    auto const waiting = "....P" + std::string(55, '.');
+    write("key", "new\nha");
+    BOOST_TEST(polls(60) == waiting);
+    write("key", "new\nhalf");
+    BOOST_TEST(polls(61) == waiting + "L");
     write("key", "never ended");
-    BOOST_TEST(polls(5) == "....L");
+    BOOST_TEST(polls(61) == waiting + "L");
+    BOOST_TEST((loads == 2 && files.error().empty()));
+    write("key", "on request");
+    BOOST_TEST((files.load() == watched_files::result::loaded));
+    BOOST_TEST(polls(100) == std::string(100, '.'));
+    write("key", "ended\n");
     write("crt", std::string(4093, 'x') + "-----");
     BOOST_TEST(polls(5) == "....L");
     write("crt", {"\xFF\xFEx\0\n\0", 6});
