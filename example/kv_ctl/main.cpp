@@ -77,7 +77,7 @@ std::string usage() {
          "only list the steps of a change, and the failures that each survives");
     line(quoratectl::advise_words,
          "suggest a quorum system and a leader from measured round trips");
-    line("BACKUP file", "save all acknowledged writes; repeat it to resume a partial file");
+    line("BACKUP file [RESUME]", "save all acknowledged writes, or finish an older partial file");
     line("BACKUP -", "write the backup to the standard output");
     line("VERIFY file", "check a backup (- is the standard input); needs no server");
     line("USER name right", "ask for a password and print a line for kv --users; the right is");

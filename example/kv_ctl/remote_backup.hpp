@@ -71,7 +71,7 @@ private:
         is_temporary_ = said && said->is_error("TRYAGAIN");
         return {quorate::errc::not_running, said ? said->text
                                                  : "the server gave no answer, or the connection "
-                                                   "broke; repeat the command to continue"};
+                                                   "broke; repeat the command"};
     }
     quorate::failure receive(std::uint32_t number, quorate::snapshot_chunk& out) {
         last_ = connection_.receive();

@@ -205,10 +205,12 @@ inline constexpr command_row command_table[] = {
     {topic::upkeep, "snapshot", "", runner_kind::snapshot, "admin", "--group",
      "take a snapshot on each server in --at, one at a time",
      "A snapshot stays in the server's directory. For a copy, use 'backup'.", "snapshot"},
-    {topic::upkeep, "backup", "FILE|-", runner_kind::cluster, "admin", "--group,--wait,--rate",
+    {topic::upkeep, "backup", "FILE|- [resume]", runner_kind::cluster, "admin",
+     "--group,--wait,--rate",
      "back up all acknowledged writes; - is standard output",
-     "It downloads from a follower if possible, and resumes after a broken connection. If you "
-     "interrupt it, run it again within ten minutes to continue FILE.part. To restore a backup, "
+     "It downloads from a follower if possible, and resumes after a broken connection. After an "
+     "interruption it begins again, unless nothing was written since. For ten minutes, 'resume' "
+     "continues FILE.part instead, without the later writes. To restore a backup, "
      "run the server program with --restore (doc/backup_howto.md).",
      "backup today.backup --rate 50M"},
     {topic::upkeep, "verify", "FILE|DIRECTORY|-", runner_kind::cluster, "", "",

@@ -102,7 +102,7 @@ private:
         if (bad) return bad;
         return {
             quorate::errc::not_running,
-            "the download from " + name_ + " was interrupted; repeat the command to continue it"};
+            "the download from " + name_ + " was interrupted; repeat the command"};
     }
     quorate::failure request_from(std::uint64_t offset) {
         auto const range = std::to_string(offset) + "-";

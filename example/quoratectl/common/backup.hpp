@@ -76,7 +76,11 @@ inline std::string refuse_file(std::string const& path) {
     return "";
 }
 
-/// The key by which a server resumes the backup that was begun in this file; "0" if none was.
+/// The key by which a server finds a backup that it still holds.
+inline std::string resume_key_of(quorate::snapshot_head const& head) {
+    return std::to_string(head.base.at.index.value) + "-" + std::to_string(head.taken_at);
+}
+/// The key of the backup that was begun in this file; "0" if none was.
 inline std::string resume_key_of(std::string const& path) {
     quorate::log_stores::system_files files;
     quorate::log_stores::system_files::file file;
@@ -84,7 +88,7 @@ inline std::string resume_key_of(std::string const& path) {
     quorate::snapshot_stores::file_layout layout;
     if (files.open(path, quorate::log_stores::file_mode::read, file)) return "0";
     if (quorate::snapshot_stores::read_head(files, file, path, head, layout)) return "0";
-    return std::to_string(head.base.at.index.value) + "-" + std::to_string(head.taken_at);
+    return resume_key_of(head);
 }
 
 /// The failures of a server, and of what it sends, have other codes than those of a disk.
@@ -112,22 +116,29 @@ struct paced_backup {
 
 /// Fetches backups until one is complete. A partial file is continued or begun again; what was
 /// written to a pipe cannot be taken back.
+///
+/// Unless `resumes` is set, the first request names no key, so the backup has every write that was
+/// acknowledged before it. If nothing was written since an earlier command, the server offers the
+/// same backup again, and that command's partial file is still continued.
 class backup_taker {
 public:
-    backup_taker(server_link const& link, std::string path, std::uint64_t bytes_per_second)
+    backup_taker(server_link const& link, std::string path, std::uint64_t bytes_per_second,
+                 bool resumes)
         : link_{link}, path_{std::move(path)}, bytes_per_second_{bytes_per_second} {
         if (is_standard_output(path_)) pipe_.emplace();
+        else if (resumes) key_ = earlier_key_ = resume_key_of(path_ + ".part");
     }
     /// True if this server has delivered the backup, or if no other one could do better.
     bool take_from(seen_server const& server) {
         // After a broken connection, the same server can resume.
         for (int tries = 0; tries < 3; ++tries) {
-            auto offer = link_.open_backup(server, pipe_ ? "0" : resume_key_of(path_ + ".part"));
+            auto offer = link_.open_backup(server, key_);
             if (auto const* const refusal = std::get_if<refused_backup>(&offer)) {
                 if (refusal->why) last_ = *refusal;
                 return false;
             }
             paced_backup from{std::get<offered_backup>(std::move(offer)), bytes_per_second_};
+            key_ = resume_key_of(from.head());
             last_ = {write(from)};
             if (!last_.why)
                 text_ = (pipe_ ? "standard output" : path_) + ": " +
@@ -146,7 +157,9 @@ public:
     }
     /// Has neither a text nor an error if no server was reached.
     ending result() const {
-        return last_.why ? fail(exit_code::refused, last_.why.text) : ending{.text = text_};
+        if (last_.why) return fail(exit_code::refused, last_.why.text);
+        if (text_.empty() || key_ != earlier_key_) return {.text = text_};
+        return {.text = text_ + "\nit continues an earlier backup, and lacks all later writes"};
     }
 
 private:
@@ -161,6 +174,8 @@ private:
     std::string path_;
     std::uint64_t bytes_per_second_;
     std::optional<output_pipe> pipe_;
+    std::string key_ = "0";    ///< of the backup that is being fetched
+    std::string earlier_key_;  ///< of the earlier command's backup, if the operator resumes that
     int times_cut_ = 0;
     steady::time_point retry_until_{};
     std::string text_;
@@ -169,9 +184,10 @@ private:
 
 /// Asks one server after the other, and the leader last, but no witness. During an election it
 /// tries again.
-inline ending take_backup(servers& all, std::string const& path, std::uint64_t bytes_per_second) {
+inline ending take_backup(servers& all, std::string const& path, std::uint64_t bytes_per_second,
+                          bool resumes) {
     if (auto why = refuse_file(path); !why.empty()) return fail(exit_code::refused, why);
-    backup_taker taker{all.link(), path, bytes_per_second};
+    backup_taker taker{all.link(), path, bytes_per_second, resumes};
     for (;;) {
         auto seen = all.look(reach::all);
         if (!seen.conflict.empty()) return fail(exit_code::refused, seen.conflict);

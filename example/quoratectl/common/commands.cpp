@@ -148,10 +148,14 @@ bool is_unknown_argument(std::string const& error) {
 }
 
 ending run_file_command(options const& o, servers& all) {
-    if (o.words.size() != 2)
+    bool const resumes = o.is_command("backup") && o.words.size() == 3 &&
+                         service::same_word(o.words[2], "resume");
+    if (resumes && is_standard_output(o.words[1]))
+        return fail(wrong_arguments, "only a backup into a file can be resumed");
+    if (o.words.size() != 2 && !resumes)
         return fail(wrong_arguments, o.words[0] + " takes one argument: the backup's file");
     if (o.is_command("verify")) return verify_backup(o.words[1]);
-    return take_backup(all, o.words[1], o.rate);
+    return take_backup(all, o.words[1], o.rate, resumes);
 }
 
 }  // namespace

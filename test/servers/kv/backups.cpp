@@ -85,8 +85,12 @@ BOOST_FIXTURE_TEST_CASE(a_backup_that_was_cut_off_goes_on, with_state) {
     // What is written now is behind the backup that was begun.
     BOOST_REQUIRE(client.call({"SET", "late", "1"})->text == "OK");
     auto const began = file_text(part).substr(0, 4096);
-    ctl({"BACKUP", file});
+    auto const again = path("again");
+    std::filesystem::copy_file(part, again + ".part");
+    BOOST_TEST(ctl({"BACKUP", file, "RESUME"}).find("lacks all later") != std::string::npos);
     BOOST_TEST((file_text(file).substr(0, 4096) == began));
+    ctl({"BACKUP", again});
+    BOOST_TEST((file_text(again).substr(0, 4096) != began));
     ctl({"VERIFY", file});
     BOOST_TEST(ctl({"BACKUP", file}, 1).find("exists already") != std::string::npos);
     std::fstream{file, std::ios::in | std::ios::out | std::ios::binary}.seekp(5000).put('\x5A');
