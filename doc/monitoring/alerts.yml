@@ -110,6 +110,22 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }}: the {{ $labels.work }} makes no progress; check the disk, or look for a slow command"
+      # Other alerts cover a peer that is down, or cut off from all.
+      # Remedy: Two members refuse each other, or the network separates them, so a failure of the
+      # leader may stop writes. Their logs have the reason, such as another `--name` or a missing
+      # certificate authority.
+      - alert: QuorateLinkDown
+        expr: >
+          (quorate_link_up == 0 and on (job, instance) quorate_leader_id > 0
+            or quorate_host_link_up == 0)
+          and on (job, peer) label_replace(
+            quorate_node_info and on (job, instance) quorate_leader_id > 0
+            or quorate_host_info and on (job, instance) quorate_host_running == 1,
+            "peer", "$1", "id", "(.*)")
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.instance }} cannot connect to server {{ $labels.peer }}, although both run; see their logs"
       # Remedy: A server was bootstrapped by mistake. Erase its directory, and
       # [replace the member](membership_howto.md#replacing-a-member-that-lost-its-disk).
       - alert: QuorateTwoClusters

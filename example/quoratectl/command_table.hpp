@@ -206,8 +206,7 @@ inline constexpr command_row command_table[] = {
      "take a snapshot on each server in --at, one at a time",
      "A snapshot stays in the server's directory. For a copy, use 'backup'.", "snapshot"},
     {topic::upkeep, "backup", "FILE|- [resume]", runner_kind::cluster, "admin",
-     "--group,--wait,--rate",
-     "back up all acknowledged writes; - is standard output",
+     "--group,--wait,--rate", "back up all acknowledged writes; - is standard output",
      "It downloads from a follower if possible, and resumes after a broken connection. After an "
      "interruption it begins again, unless nothing was written since. For ten minutes, 'resume' "
      "continues FILE.part instead, without the later writes. To restore a backup, "

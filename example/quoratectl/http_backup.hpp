@@ -100,9 +100,8 @@ private:
             if (!is_cut_off_) return {};
         }
         if (bad) return bad;
-        return {
-            quorate::errc::not_running,
-            "the download from " + name_ + " was interrupted; repeat the command"};
+        return {quorate::errc::not_running,
+                "the download from " + name_ + " was interrupted; repeat the command"};
     }
     quorate::failure request_from(std::uint64_t offset) {
         auto const range = std::to_string(offset) + "-";

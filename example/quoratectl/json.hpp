@@ -140,6 +140,10 @@ inline service::member_view read_member(payloads::member const& m) {
                            .zone = m.zone.value_or(""),
                            .spare = m.spare};
     if (m.answers) v.answers = *m.answers ? reachability::yes : reachability::no;
+    if (m.missing_links) {
+        auto& ids = v.missing_links.emplace();
+        for (auto const id : *m.missing_links) ids.push_back({id});
+    }
     if (auto const time = m.round_trip_us)
         v.round_trip = std::chrono::microseconds{std::min<std::uint64_t>(*time, INT32_MAX)};
     return v;

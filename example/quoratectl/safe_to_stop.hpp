@@ -81,7 +81,9 @@ inline ending safe_to_stop(options const& o, credentials const& own) {
         if (why.empty() && seen.has_catalog())
             why = why_catalog_needs(*id, overview_of(own, seen).value_or(catalog_overview{}), seen);
         auto const name = is_host ? host_name(*id) : node_name(*id);
-        if (why.empty()) return {.text = name + " can be stopped: a caught-up quorum remains"};
+        if (why.empty())
+            return {.text = name + " can be stopped: a caught-up quorum remains" +
+                            fresh.unchecked_text(seen)};
         auto const text = ("it is not safe to stop " + name).append(" yet: ").append(why);
         if (nodes.deadline() <= steady::now()) return fail(exit_code::refused, text);
         if (!o.json && std::exchange(shown, text) != text)

@@ -218,6 +218,23 @@ BOOST_AUTO_TEST_CASE(a_cluster_that_cannot_commit_reports_no_margin) {
     BOOST_TEST(s.c.status(s.leader()).autopilot->failures_survived == 1U);
 }
 
+// (rule: one-failure-margin)
+BOOST_AUTO_TEST_CASE(followers_that_refuse_each_other_lower_the_margin) {
+    for (std::size_t const voters : {3U, 5U}) {
+        piloted_scene s{voters, 0};
+        BOOST_REQUIRE(s.leader() == 1U);
+        auto const margin = [&] { return s.c.status(1).autopilot->failures_survived; };
+        s.refuse(2, 3, dead_after);
+        s.run_for(piloted::silence_notice);
+        BOOST_TEST(margin() == voters / 2 - 1);
+        s.run_for(dead_after);
+        BOOST_TEST(margin() == voters / 2);
+        s.refuse(2, 3, dead_after);
+        s.run_for(piloted::silence_notice);
+        if (margin() != 0) test_claim(s, {"failures_survived", quorate::slot_set::first(1)});
+    }
+}
+
 // Reads for the wiped follower become due during the measurements. `run_for` detects a busy loop.
 BOOST_AUTO_TEST_CASE(a_leader_sleeps_while_its_slow_disk_is_measured) {
     piloted_scene s{3, 0};

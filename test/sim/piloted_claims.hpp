@@ -71,6 +71,7 @@ public:
         if (leader == 0 || !p_.has_cluster()) return;
         auto const status = p_.c.status(leader);
         if (!status.autopilot) return;
+        if (std::exchange(term_, status.term) != status.term) elected_at_ = p_.now();
         auto const& known = *p_.c.oracle().configuration_at(leader);
         bool const is_informed =
             can_know(leader, known.now) && (!known.goal || can_know(leader, *known.goal));
@@ -83,6 +84,8 @@ public:
         for (auto& each : claims_of(*status.autopilot)) {
             std::uint64_t weight = is_calm ? 1 : 50;
             if (each.keeps_serving) weight *= 10;
+            if (each.keeps_serving && leaves_refusing_pair(known.now, each.lost))
+                weight *= each.lost.contains(leader - 1) ? 10'000U : 100U;
             if ((holders - each.lost).empty() ||
                 (each.keeps_serving && looks_fatal(leader, known.now, each.lost)))
                 weight = 1'000'000'000;
@@ -93,14 +96,26 @@ public:
     }
 
 private:
-    /// A server that recovers excuses nothing, and neither does a recent election.
+    /// A server that recovers excuses nothing, and neither does a recent election, except that the
+    /// leader must first hear which servers refuse each other.
     bool can_know(std::size_t leader, sim::decision_rule const& rule) {
         auto const& self = p_.seen_from(leader, leader);
         return self.answers && self.since + silence_notice <= p_.now() &&
                p_.reconfigured_at() + report_age <= p_.now() &&
                std::ranges::all_of(rule.voters, [&](member_id m) {
-                   return p_.seen_from(leader, m.id.value).noticed_at <= p_.now();
+                   auto const& v = p_.seen_from(leader, m.id.value);
+                   return v.noticed_at <= p_.now() &&
+                          (p_.refused_by(m.id.value).empty() ||
+                           std::max(v.since, elected_at_) + silence_notice <= p_.now());
                });
+    }
+    bool leaves_refusing_pair(sim::decision_rule const& rule, slot_set lost) {
+        slot_set survivors;
+        for (member_id const m : rule.voters) survivors.insert(m.id.value - 1);
+        survivors = survivors - lost;
+        return std::ranges::any_of(nodes_in(survivors), [&](std::size_t n) {
+            return !(p_.refused_by(n) & survivors).empty();
+        });
     }
     bool works(std::size_t leader, member_id m) const {
         auto const& v = p_.seen_from(leader, m.id.value);
@@ -120,12 +135,15 @@ private:
 
     piloted_cluster& p_;
     sim::random dice_;
+    quorate::term term_;
+    instant elected_at_{};
     std::uint64_t weights_ = 0;
     std::optional<experiment> drawn_;
 };
 
 /// O40: destroys what the claim names. Servers that the leader cannot reach stay down, and full
-/// disks stay full. The links between the others heal, because no leader can know of those.
+/// disks stay full. Servers that refuse each other go on doing so. The other links heal, because
+/// a server cannot tell an idle link from one that loses all messages.
 inline void test_claim(piloted_cluster& p, claim const& claimed) {
     auto const leader = p.leader();
     p.note_reports();
@@ -136,6 +154,8 @@ inline void test_claim(piloted_cluster& p, claim const& claimed) {
         else if (!p.seen_from(leader, n).answers) p.c.crash_now(n, sim::crash::power);
     }
     p.c.net().calm();
+    for (auto const n : nodes_in(p.own()))
+        for (auto const other : nodes_in(p.refused_by(n))) p.refuse(n, other, seconds{60});
     auto const holders = nodes_in(p.holders() - p.gone);
     if (holders.empty()) return p.fail(what + ", but that loses an acknowledged write");
     p.c.inspect(holders.front());

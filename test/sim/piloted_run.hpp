@@ -337,7 +337,7 @@ private:
         if (c_.failed()) return;
         auto const leader = p_.leader();
         auto const n = leader != 0 && dice_.chance(1, 5) ? leader : any_node();
-        switch (dice_.below(22)) {
+        switch (dice_.below(24)) {
             case 0:
             case 1: return crash(n);
             case 2:
@@ -357,6 +357,8 @@ private:
             case 16: return change_membership(n);
             case 17:
             case 18: return fill_disk(n);
+            case 19:
+            case 20: return refuse(n);
             default: ambush_ = [this] { disturb_change(); };
         }
     }
@@ -445,6 +447,13 @@ private:
         p_.note(concat({"the link from ", n, " to ", other, " fails for ", d / milliseconds{1}}));
         if (dice_.chance(1, 2)) cut_for(d, n, other);
         else p_.stall_link(n, other, d);
+    }
+    void refuse(std::size_t n) {
+        auto const other = any_node();
+        if (other == n) return;
+        auto const d = up_to(2 * dead_after);
+        p_.note(concat({n, " and ", other, " refuse each other for ", d / milliseconds{1}}));
+        p_.refuse(n, other, d);
     }
     void move_to_other_zone(std::size_t n) {
         p_.servers.zones[n] = zone_name(dice_.below(zone_count));

@@ -137,6 +137,19 @@ public:
         c.net().heal(a, b);
         c.net().heal(b, a);
     }
+    /// The two close their connection, and refuse each other's dials.
+    void refuse(std::size_t a, std::size_t b, duration d) {
+        refuses_until_[a][b] = refuses_until_[b][a] = std::max(refuses_until_[a][b], now() + d);
+        c.net().reject(a, b, refuses_until_[a][b]);
+        for (auto const n : {a, b}) expect_notice(n, silence_notice);
+    }
+    /// The nodes that node n refuses now.
+    slot_set refused_by(std::size_t n) {
+        slot_set found;
+        for (std::size_t other = 1; other <= servers.nodes; ++other)
+            if (now() < refuses_until_[n][other]) found.insert(other - 1);
+        return found;
+    }
     /// Holds back what `a` sends to `b`.
     void stall_link(std::size_t a, std::size_t b, duration d) {
         c.net().stall(a, b, now() + d);
@@ -147,6 +160,7 @@ public:
     /// Heals the links and disks. A hung write cannot be woken, so a disk stalls to the end.
     void calm() {
         c.calm();
+        refuses_until_ = {};
         for (std::size_t a = 1; a <= servers.nodes; ++a)
             if (now() < stalled_until_[a]) stall_disk(a, {});
     }
@@ -207,7 +221,7 @@ public:
             for (std::size_t from = 1; from <= servers.nodes; ++from) {
                 auto& v = views_[from][n];
                 bool const answers = runs && !c.net().is_cut(from, n) && !c.net().is_cut(n, from) &&
-                                     v.stalled_until <= now();
+                                     v.stalled_until <= now() && refuses_until_[from][n] <= now();
                 bool const works = answers && has_room;
                 if (v.answers == answers && v.works == works && v.store == store) continue;
                 if (v.answers && !answers)
@@ -265,6 +279,7 @@ private:
     }
 
     by_node<by_node<view>> views_{};
+    by_node<by_node<instant>> refuses_until_{};
     by_node<instant> stalled_until_{};  ///< of each disk
     by_node<instant> measured_at_{};    ///< when each node knows how full its disk is
     std::string story_;

@@ -148,8 +148,8 @@ bool is_unknown_argument(std::string const& error) {
 }
 
 ending run_file_command(options const& o, servers& all) {
-    bool const resumes = o.is_command("backup") && o.words.size() == 3 &&
-                         service::same_word(o.words[2], "resume");
+    bool const resumes =
+        o.is_command("backup") && o.words.size() == 3 && service::same_word(o.words[2], "resume");
     if (resumes && is_standard_output(o.words[1]))
         return fail(wrong_arguments, "only a backup into a file can be resumed");
     if (o.words.size() != 2 && !resumes)

@@ -43,6 +43,10 @@ inline survey survey_of(sight const& found) {
         if (known && (known->refuses || known->answers == quorate::reachability::no))
             host.why_not_ready = "the leader cannot replicate to it";
         auto const view = s.members.value_or(service::cluster_view{});
+        auto const* const self = view.find(s.id);
+        host.reports_links = !self || self->missing_links;
+        if (self && self->missing_links)
+            for (auto const id : *self->missing_links) host.links.push_back({id, false});
         seen_replica r{.host = s.id,
                        .cluster = s.cluster,
                        .state = s.state,

@@ -177,6 +177,12 @@ private:
         timers.judge(c, o, start_.times.silence(), now_, h);
         return h;
     }
+    void note_links(node_id id, survey::contact const& c) {
+        auto missing = *c.facts.missing_links;
+        std::erase_if(missing, [&](node_id to) { return !c.responds || !seen_.responds(to); });
+        if (std::exchange(all_.hosts[id].missing_links, missing) != missing)
+            work_.examine_all_later();
+    }
     void judge_hosts(effects& out) {
         for (auto const& [id, c] : seen_.hosts()) {
             if (!c.responds) work_.abandon_orders(id, out);
@@ -186,6 +192,7 @@ private:
             auto now = condition_of(id, c);
             all_.hosts[id].failed_for = times_[id].failures.failed_for(now_);
             work_.on_disk(id, c.facts.disk);
+            note_links(id, c);
             host_condition& held = all_.hosts[id];
             // A busy host is low on space again before each compaction.
             if (std::exchange(held.is_low, now.is_low) != now.is_low) work_.examine_all_later();

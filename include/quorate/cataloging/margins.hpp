@@ -64,6 +64,11 @@ inline membership::voter_facts present_facts(group_view const& g, seat_rule cons
     auto const following =
         voters([&](seat const& s) { return g.runs(s) && *g.on(s.who.id)->follows; });
     membership::voter_facts facts{working, working | following, voters(&seat::witness)};
+    facts.broken_links =
+        membership::find_broken_links(facts.any(), [&](std::size_t from, std::size_t to) {
+            auto const& missing = g.all.host(seats[from].who.id).missing_links;
+            return std::ranges::count(missing, seats[to].who.id) != 0;
+        });
     if (g.leader) {
         // Reports have no positions that change with each write, so only the leader is certain.
         if (*g.leader->is_exposed)

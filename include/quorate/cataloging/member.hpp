@@ -11,6 +11,7 @@
 #include <quorate/membership/places.hpp>
 #include <quorate/membership/rule_check.hpp>
 #include <quorate/node/announced_address.hpp>
+#include <set>
 #include <string>
 #include <tuple>
 #include <utility>
@@ -302,7 +303,16 @@ private:
             .disk = disk_facts{space.capacity(), available,
                                available - static_cast<std::uint64_t>(space.headroom()),
                                host_.log->covered_snapshot(), host_.maker.traits->keeps_two_copies},
-            .lacks_memory = o.live_bytes_max - o.live_bytes_max / 8 <= live_bytes};
+            .lacks_memory = o.live_bytes_max - o.live_bytes_max / 8 <= live_bytes,
+            .missing_links = missing_links()};
+    }
+    /// Each thread has its own links.
+    std::vector<node_id> missing_links() const {
+        std::set<node_id> ids;
+        for (auto const& set : replicas_.all())
+            for (auto const& [id, l] : set->host().over->table().all())
+                if (!l.is_up()) ids.insert(id);
+        return {ids.begin(), ids.end()};
     }
 
     host_replicas<Policies> const& replicas_;

@@ -196,6 +196,7 @@ struct host_facts {
     since<2, bool> is_returning{};  ///< it has restarted with its disk, and waits for `has_joined`
     since<2, disk_facts> disk{};
     since<2, bool> lacks_memory{};  ///< further replicas could take it to `live_bytes_max`
+    since<3, std::vector<node_id>> missing_links{};  ///< the hosts to which its link is down
 };
 
 /// The answer to a poll. All that it says is durable.
@@ -251,6 +252,8 @@ using host_message =
 
 /// Set in the number of a poll or the ID of a call, if the sender reads `since` fields.
 inline constexpr std::uint64_t extended_mark = std::uint64_t{1} << 63U;
+/// Also set in the number of a poll, if the sender reads the fields of release 3.
+inline constexpr std::uint64_t links_mark = std::uint64_t{1} << 62U;
 
 /// As `encode_value` for this release of the hosts' protocol, whose release 2 has each
 /// `codecs::field_of_0_3`.
@@ -267,7 +270,10 @@ byte_string encode_for_hosts(T const& value, std::uint8_t release = codecs::all_
 inline byte_string encode_message(host_message const& m) {
     bool is_extended = false;
     if (auto const* const p = std::get_if<poll>(&m)) is_extended = p->is_extended;
-    if (auto const* const r = std::get_if<report>(&m)) is_extended = extended_mark <= r->id.number;
+    if (auto const* const r = std::get_if<report>(&m)) {
+        if (extended_mark + links_mark <= r->id.number) return encode_for_hosts(m, 3);
+        is_extended = extended_mark <= r->id.number;
+    }
     if (auto const* const a = std::get_if<answer>(&m)) is_extended = extended_mark <= a->id;
     return encode_for_hosts(m, is_extended ? 2 : 1);
 }

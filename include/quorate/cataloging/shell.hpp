@@ -496,11 +496,11 @@ private:
     void lead(records all) {
         auto const& bound = member_->bound();
         if (bound.catalog.uuid != leading_.first) return;
-        controller::start s{
-            self(),
-            name(),
-            times_,
-            {leading_.first, leading_.second, extended_mark + (attempts_ << 40U), now()}};
+        controller::start s{self(),
+                            name(),
+                            times_,
+                            {leading_.first, leading_.second,
+                             extended_mark + links_mark + (attempts_ << 40U), now()}};
         if (!all.set.is_surveyed) s.named = bound.hosts;
         if (!decode_value(bound.founding, s.founding)) s.founding.clear();
         controller_.emplace(

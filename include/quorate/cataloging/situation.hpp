@@ -61,6 +61,7 @@ struct host_view : host_condition {
     // The bytes of the moves that `disk` may not show yet.
     std::uint64_t incoming = 0;  ///< see `disk_facts::cost_of`
     std::uint64_t outgoing = 0;
+    std::vector<node_id> missing_links{};  ///< to hosts that respond
 
     /// Whether it takes no replica, for another reason than a known lack of disk space.
     bool refuses_any_size() const {

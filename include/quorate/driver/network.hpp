@@ -12,6 +12,7 @@
 #include <quorate/driver/address_book.hpp>
 #include <quorate/driver/dial_list.hpp>
 #include <quorate/driver/host_link.hpp>
+#include <quorate/driver/link_reports.hpp>
 #include <quorate/driver/waiters/full_members.hpp>
 #include <quorate/driver/waiting_news.hpp>
 #include <quorate/failure.hpp>
@@ -288,6 +289,18 @@ public:
             });
         return out;
     }
+    /// The IDs of the `silent_members`.
+    template <class Raft>
+    std::vector<node_id> missing_links(Raft const& raft) const {
+        std::vector<node_id> ids;
+        if (auto const* c = raft.configuration())
+            c->for_each_member([&](membership::member const& m) {
+                if (m.who != raft.self() && !reaches(m.who)) ids.push_back(m.who.id);
+            });
+        return ids;
+    }
+    /// Not for a node that can rest, whose host watches the links.
+    link_reports& reported_links() { return reported_links_.get_or_make(); }
 
     /// Valid until the endpoint is made or destroyed.
     host_link<Transport, endpoint_type> host() { return {endpoint_ ? &*endpoint_ : nullptr}; }
@@ -316,6 +329,7 @@ private:
     address_book addresses_;
     cluster_id cluster_;  // none as long as this node is bound to none
     core::on_demand<parcel> kept_;
+    core::on_demand<link_reports> reported_links_;
     disk_level disk_level_ = disk_level::ample;
     bool is_damaged_ = false;
     std::uint64_t snapshot_bytes_max_ = 0;

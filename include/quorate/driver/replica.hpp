@@ -160,6 +160,7 @@ public:
         bool const has_more_to_apply = use_machine(engine);
         advance_drain();
         compare_results();
+        report_links();
         send();
 
         // 7. Operators' calls, the status, and the end of the node if it has come.
@@ -400,6 +401,10 @@ private:
         report_full_disk(p.message);
         if (std::holds_alternative<messages::append>(p.message.body)) note_readers();
         if (machine_.checker().receive(p, *pump_.raft(), network_)) return;
+        if constexpr (!pump_type::rests)
+            if (link_reports::is_report(p.message))
+                return network_.reported_links().receive(
+                    p, pump_.now() + 2 * options_.core.election_timeout, *pump_.raft());
         if (p.message.is_about_forwarding()) waiters_.on_parcel(std::move(p), *pump_.raft());
         else if (p.message.is_about_chunk()) snapshots_.on_parcel(std::move(p));
         else pump_.on_parcel(p);
@@ -457,6 +462,17 @@ private:
     void compare_results() {
         if (machine_.checker() && is_open() && pump_.works())
             machine_.checker().poll(pump_.now(), *pump_.raft(), network_, says_);
+    }
+    void report_links() {
+        if constexpr (!pump_type::rests) {
+            if (!is_open() || !pump_.works()) return;
+            auto const& raft = *pump_.raft();
+            auto& reports = network_.reported_links();
+            if (!reports.is_due(pump_.now(), raft.leader().id)) return;
+            auto missing = network_.missing_links(raft);
+            reports.send(missing, pump_.now() + options_.core.heartbeat_interval, raft, network_);
+            says_.board().set(&node_status::missing_links, std::move(missing));
+        }
     }
     void finish() {
         if (!is_open()) return;

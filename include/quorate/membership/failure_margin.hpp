@@ -3,11 +3,14 @@
 #ifndef QUORATE_MEMBERSHIP_FAILURE_MARGIN_HPP
 #define QUORATE_MEMBERSHIP_FAILURE_MARGIN_HPP
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <quorate/quorum_system.hpp>
 #include <span>
+#include <vector>
 
 /// Which losses a group survives. Reports, plans and autopilots only collect the facts. A `Rule`
 /// has `commits(slot_set)` and `elects(slot_set)`, and all sets are of its slots. Pure.
@@ -24,10 +27,50 @@ struct voter_facts {
     /// Only for a group that has stopped without a leader: the voters that may have their disks,
     /// even silent ones. Any quorum of them may have made the last write.
     slot_set stored{};
+    /// Pairs of voters of which one cannot connect to the other; see `find_broken_links`.
+    std::vector<slot_set> broken_links{};
 
     slot_set of(question which) const { return which == question::commits ? committing : electing; }
     slot_set any() const { return committing | electing; }
 };
+
+/// The pairs of `voters` for which `lacks_link(from, to)` holds in either direction. Its arguments
+/// are slots.
+template <class LacksLink>
+std::vector<slot_set> find_broken_links(slot_set voters, LacksLink lacks_link) {
+    std::vector<slot_set> pairs;
+    for (std::size_t b = 1; b < 64 && voters.bits() >> b != 0; ++b)
+        for (std::size_t a = 0; a < b && voters.contains(b); ++a)
+            if (voters.contains(a) && (lacks_link(a, b) || lacks_link(b, a)))
+                pairs.emplace_back(std::uint64_t{1} << a | std::uint64_t{1} << b);
+    return pairs;
+}
+
+/// Whether broken links can leave the voters that outlast `lost` without a leader that commits.
+///
+/// A voter without links to a quorum cannot lead. It may also have the longest log, and then it
+/// votes for nobody else, so the next voter must find its quorum among the rest.
+template <class Rule>
+bool links_prevent_leader(Rule const& rule, voter_facts const& v, slot_set lost) {
+    auto const survivors = v.any() - lost;
+    auto const matters = [&](slot_set link) { return (link - survivors).empty(); };
+    if (std::ranges::none_of(v.broken_links, matters)) return false;
+    auto voting = v.electing - lost;
+    auto const can_lead = [&](slot_set candidate) {
+        auto reached = survivors;
+        for (slot_set const link : v.broken_links)
+            if (!(link & candidate).empty()) reached = reached - (link - candidate);
+        return rule.elects(voting & reached) && rule.commits(v.committing & reached);
+    };
+    for (auto untried = voting - v.witnesses; !untried.empty();) {
+        slot_set const candidate{untried.bits() & ~(untried.bits() - 1)};
+        untried = untried - candidate;
+        if (can_lead(candidate)) continue;
+        voting = voting - candidate;
+        untried = voting - v.witnesses;
+    }
+    return (voting - v.witnesses).empty();
+}
 
 /// `voter_facts::newest` of an exposed group, in which the data voters `current` answer and have
 /// the newest committed entry. If they could commit alone, the exposure has another cause, such as
@@ -67,9 +110,9 @@ loss_effect effect_of_loss(Rule const& rule, voter_facts const& v, slot_set lost
     bool const loses_stored =
         !(copies & lost).empty() && ((copies - lost).empty() || rule.commits(lost | v.witnesses));
     // A witness votes for no server that lacks its newest entry (rule: witness-keeps-positions).
-    return {
-        !rule.commits(v.committing - lost) || !rule.elects(v.electing - lost) || (exposed && loses),
-        loses || loses_stored};
+    bool const stops =
+        !rule.commits(v.committing - lost) || !rule.elects(v.electing - lost) || (exposed && loses);
+    return {stops || links_prevent_leader(rule, v, lost), loses || loses_stored};
 }
 
 /// One of the two questions: `&loss_effect::stops_writes` or `&loss_effect::loses_writes`.

@@ -129,6 +129,9 @@ struct member_report {
     codecs::field_of_0_3<bool> is_far_behind{};
     /// See `node_status::damage`. Only the leader knows this of other members.
     codecs::field_of_0_3<bool> is_damaged{};
+    /// Its `node_status::missing_links`. Of other members, only a leader with an autopilot or an
+    /// announced address knows this, and only if they run quorate 0.4 or later.
+    codecs::unencoded<std::vector<node_id>> missing_links{};
 };
 
 /// The membership, as this node knows it.

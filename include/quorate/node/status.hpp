@@ -146,6 +146,9 @@ struct node_status {
     /// See `node_options::cluster_name`. Use it like a `std::optional`, which is empty if the node
     /// has no name, or was not started.
     core::on_demand<std::string> cluster_name{};
+    /// The members that this node cannot connect to: they are down or cut off, or one side refuses
+    /// the other. Empty for a host's replica; see `host_status::links`.
+    std::vector<node_id> missing_links{};
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

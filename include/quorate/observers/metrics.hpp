@@ -3,6 +3,7 @@
 #ifndef QUORATE_OBSERVERS_METRICS_HPP
 #define QUORATE_OBSERVERS_METRICS_HPP
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -243,6 +244,12 @@ inline void put_node(exposition& out, node_status const& now) {
     out.gauge("quorate_term", "The node's current Raft term.", now.term.value);
     out.gauge("quorate_leader_id", "Node ID of the leader; 0 if unknown.", now.leader.value);
     out.gauge("quorate_members", "Number of members of the cluster.", now.members.size());
+    out.begin("gauge", "quorate_link_up", "1 if the node is connected to the member `peer`.");
+    for (auto const& m : now.members)
+        if (m.who.id != now.id)
+            out.sample(now.state == run_state::running &&
+                           std::ranges::count(now.missing_links, m.who.id) == 0,
+                       {{"peer", std::to_string(m.who.id.value)}});
     out.begin("gauge", "quorate_stalled", "1 if the disk or state machine makes no progress.");
     out.sample(now.stalled.disk, {{"work", "disk"}});
     out.sample(now.stalled.machine, {{"work", "machine"}});

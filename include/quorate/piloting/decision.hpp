@@ -81,6 +81,8 @@ inline std::optional<change> move_seats(situation const& s, autopilot_options co
         c.relies_on.push_back(to.id);
     }
     if (c.seats.empty() || !s.quorum.can_rename(c.seats)) return std::nullopt;
+    // The search assumes that all links work (rule: autopilot-never-worsens).
+    if (c.action == autopilot_action::spread && has_broken_link(best)) return std::nullopt;
     if (auto ruled = s.rule ? ruled_seating_of(s, best) : std::nullopt)
         c.system = std::move(ruled->encoded);
     c.lent_votes = lent_votes_after(now, best);

@@ -27,6 +27,7 @@ inline void report_margin(situation const& s, autopilot_status& status) {
     auto facts = working_voters_of(voters);
     facts.electing =
         facts.electing | seats_where(voters, [](server const& v) { return v.can_vote; });
+    facts.broken_links = broken_links_of(voters, facts.any());
     if (s.is_exposed)
         facts.newest = membership::sure_holders(
             rule, seats_where(voters, [](server const& v) { return v.has_newest && !v.witness; }),
@@ -63,6 +64,7 @@ inline std::string why_margin_is_unused(situation const& s, autopilot_status con
         has_idle_zone = has_idle_zone || (!each.zone.empty() && seats_in(seats, each.zone).empty());
     }
     if (seats.empty() || s.is_exposed || servers < 3 || with_data < 2) return "";
+    if (has_broken_link(seats)) return "";
     if (seats.size() < servers && status.failures_survived == 0)
         return "the cluster survives no failure, and the autopilot adds no voters; give spares "
                "votes with `quoratectl promote` or `system`";
@@ -75,6 +77,16 @@ inline std::string why_margin_is_unused(situation const& s, autopilot_status con
     return codecs::concat(
         {"the cluster stops without zone ", status.zones_needed.front(),
          ", although its servers are in three or more zones; see `quoratectl advise`"});
+}
+
+/// Names a working member that this working member cannot connect to; empty if there is none.
+inline std::string missing_link_text(situation const& s, server const& from) {
+    if (from.health != server_health::working) return "";
+    for (node_id const id : from.missing_links)
+        if (auto const* const to = s.member(id); to && to->health == server_health::working)
+            return codecs::concat(
+                {"it has no link to node ", id.value, "; the logs of both have the reason"});
+    return "";
 }
 
 /// What a voter's note says of its lent vote; empty if it holds none, or if no member awaits it.

@@ -159,6 +159,7 @@ private:
             answers && !m.repairs &&
             (health != server_health::cannot_store || m.is_full || (m.is_damaged && !m.refuses));
         s.has_newest = answers && seen.commit <= m.match;
+        s.missing_links = *m.missing_links;
         s.has_settled = o.stable_after <= t.timer.sound_for;
         for (auto const& vote : seen.lent_votes)
             if (vote.holder == who.id) s.lent_vote = vote;

@@ -180,7 +180,8 @@ private:
     void describe_servers(situation const& s) {
         for (server const& each : s.servers) {
             auto& note = status_.servers.emplace_back(each).note;
-            note = lent_vote_text(s, each);
+            note = missing_link_text(s, each);
+            if (note.empty()) note = lent_vote_text(s, each);
             if (each.role == server_role::applicant) note = why_not_admitted(s, options_, each);
             if (each.health == server_health::new_disk) note = why_not_readmitted(s, each);
         }

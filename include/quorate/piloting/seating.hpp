@@ -55,6 +55,17 @@ inline membership::voter_facts working_voters_of(seating const& all) {
     return {working, working, seats_where(all, [](server const& s) { return s.witness; })};
 }
 
+/// See `voter_facts::broken_links`.
+inline std::vector<slot_set> broken_links_of(seating const& all, slot_set among) {
+    return membership::find_broken_links(among, [&](std::size_t from, std::size_t to) {
+        return all[from]->lacks_link_to(*all[to]);
+    });
+}
+/// Whether one working server of these cannot connect to another.
+inline bool has_broken_link(seating const& all) {
+    return !broken_links_of(all, working_voters_of(all).any()).empty();
+}
+
 /// Up to how many failures the autopilot counts, because it runs on the node's executor.
 inline std::size_t failures_counted(std::size_t seats) {
     return seats <= any_quorum::few_seats ? seats : 2;

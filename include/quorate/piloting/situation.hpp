@@ -49,8 +49,13 @@ struct server : autopilot_server {
     bool has_newest = false;         ///< it answers, and has the newest committed entry
     bool has_settled = false;        ///< it has not failed for `stable_after`
     std::optional<membership::lent_vote> lent_vote{};  ///< if it holds one
-    bool is_damaged = false;  ///< it answers, and its state machine reports damage
-    bool is_full = false;     ///< it answers, and its disk is full
+    bool is_damaged = false;               ///< it answers, and its state machine reports damage
+    bool is_full = false;                  ///< it answers, and its disk is full
+    std::vector<node_id> missing_links{};  ///< see `member_report`
+
+    bool lacks_link_to(server const& other) const {
+        return std::ranges::count(missing_links, other.id) != 0;
+    }
 };
 
 /// A quorum system of any type. Slots are indexes of `seats`. Copies share their remembered

@@ -491,6 +491,36 @@ tests:
             exp_annotations: {summary: "a cannot reload its access file or a certificate, and uses the old one; run quoratectl status"}
       - {eval_time: 7m, alertname: QuorateReloadFails}
 
+  - name: members that refuse each other raise an alert, and a dead or isolated one does not
+    interval: 1m
+    input_series:
+      - {series: 'quorate_node_info{job="quorate", instance="a", id="1"}', values: '1x30'}
+      - {series: 'quorate_node_info{job="quorate", instance="b", id="2"}', values: '1x30'}
+      - {series: 'quorate_node_info{job="quorate", instance="c", id="3"}', values: '1x30'}
+      - {series: 'quorate_node_info{job="quorate-2", instance="d", id="4"}', values: '1x30'}
+      - {series: 'quorate_leader_id{job="quorate", instance="a"}', values: '5x30'}
+      - {series: 'quorate_leader_id{job="quorate", instance="b"}', values: '5x30'}
+      - {series: 'quorate_leader_id{job="quorate", instance="c"}', values: '0x30'}
+      - {series: 'quorate_leader_id{job="quorate-2", instance="d"}', values: '4x30'}
+      - {series: 'quorate_link_up{job="quorate", instance="a", peer="2"}', values: '0x2 1x2 0x9 1x14'}
+      - {series: 'quorate_link_up{job="quorate", instance="a", peer="3"}', values: '0x30'}
+      - {series: 'quorate_link_up{job="quorate", instance="a", peer="4"}', values: '0x30'}
+      - {series: 'quorate_link_up{job="quorate", instance="c", peer="1"}', values: '0x30'}
+      - {series: 'quorate_host_info{job="quorate-hosts", instance="i", id="2"}', values: '1x30'}
+      - {series: 'quorate_host_running{job="quorate-hosts", instance="i"}', values: '1x30'}
+      - {series: 'quorate_host_link_up{job="quorate-hosts", instance="h", peer="2"}', values: '1x5 0x9 1x14'}
+      - {series: 'quorate_host_link_up{job="quorate-hosts", instance="h", peer="3"}', values: '0x30'}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: QuorateLinkDown}
+      - eval_time: 12m
+        alertname: QuorateLinkDown
+        exp_alerts:
+          - exp_labels: {job: quorate, instance: a, peer: "2", severity: page}
+            exp_annotations: {summary: "a cannot connect to server 2, although both run; see their logs"}
+          - exp_labels: {job: quorate-hosts, instance: h, peer: "2", severity: page}
+            exp_annotations: {summary: "h cannot connect to server 2, although both run; see their logs"}
+      - {eval_time: 17m, alertname: QuorateLinkDown}
+
   - name: a lack of room raises one alert, also across an election, and a brief one raises none
     interval: 1m
     input_series:

@@ -23,4 +23,17 @@ BOOST_AUTO_TEST_CASE(only_a_host_that_has_asked_for_them_gets_the_later_fields) 
     }
 }
 
+BOOST_AUTO_TEST_CASE(only_a_leader_that_has_asked_for_them_gets_the_missing_links) {
+    for (bool const asks : {false, true}) {
+        cataloging::report r{{.number = extended_mark + (asks ? links_mark : 0) + 5},
+                             {.is_extended = true}};
+        r.host.missing_links->push_back({7});
+        auto const bytes = cataloging::encode_message(r);
+        BOOST_TEST(static_cast<int>(bytes.front()) == (asks ? 3 : 2));
+        host_message read;
+        BOOST_REQUIRE(decode_message(bytes, read));
+        BOOST_TEST(std::get<cataloging::report>(read).host.missing_links->empty() == !asks);
+    }
+}
+
 BOOST_AUTO_TEST_SUITE_END()

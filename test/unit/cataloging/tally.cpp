@@ -63,6 +63,14 @@ BOOST_AUTO_TEST_CASE(the_leader_of_an_exposed_group_has_the_only_copy) {
     BOOST_TEST(share.sole_copy_zones == std::vector<std::string>{"a"});
 }
 
+BOOST_AUTO_TEST_CASE(two_hosts_without_a_link_need_the_third) {
+    scene s{"abc"};
+    s.host(2).missing_links = {{3}};
+    auto share = share_of(s.view(), {});
+    BOOST_TEST((share.at({1}).is_needed && !share.at({2}).is_needed && !share.at({3}).is_needed));
+    BOOST_TEST(share.needed_zones == std::vector<std::string>{"a"});
+}
+
 BOOST_AUTO_TEST_CASE(a_full_or_lagging_voter_is_no_margin_but_nothing_would_be_lost) {
     for (bool const is_full : {false, true}) {
         scene s{"abc"};

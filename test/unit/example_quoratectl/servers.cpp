@@ -197,6 +197,24 @@ BOOST_FIXTURE_TEST_CASE(a_stop_is_safe_only_if_the_others_are_a_caught_up_quorum
     BOOST_TEST(why() == "a membership change is in progress");
 }
 
+BOOST_FIXTURE_TEST_CASE(a_stop_needs_links_but_older_nodes_report_none, network) {
+    auto& view = *at["n3:1"].members;
+    view.system = "majority of (1,2,3)";
+    view.committed = true;
+    for (auto& m : view.members) m.votes = true;
+    at["n1:1"].members = at["n2:1"].members = view;
+    auto const verdict = [&](std::uint64_t id) {
+        auto const seen = survey_of(quoratectl::servers{link, {"n3:1"}, {}}.look(reach::all));
+        quoratectl::stop_check check{{id}, "node"};
+        return check.why_unsafe({1}, seen.groups.at({1}), seen) + check.unchecked_text(seen);
+    };
+    BOOST_TEST(verdict(3).starts_with("; it was not checked whether nodes 1,2 can connect"));
+    at["n1:1"].members->members[0].missing_links = std::vector<quorate::node_id>{{2}};
+    BOOST_TEST(verdict(3).starts_with("node 1 has no link to node 2; it was not checked"));
+    view.members[2].missing_links.emplace();
+    BOOST_TEST(verdict(2) == "");
+}
+
 BOOST_AUTO_TEST_CASE(a_host_counts_only_if_it_could_take_over_and_accept_writes) {
     quoratectl::survey seen;
     auto& replicas = seen.groups[{1}].replicas;

@@ -41,6 +41,27 @@ BOOST_AUTO_TEST_CASE(a_voter_that_cannot_commit_is_no_margin) {
     BOOST_TEST(effect(three, {nodes("123"), nodes("12")}, "2") == "stops");
 }
 
+BOOST_AUTO_TEST_CASE(the_survivors_must_elect_over_their_links) {
+    voter_facts of_three{nodes("123"), nodes("123")};
+    of_three.broken_links = {nodes("12")};
+    BOOST_TEST(effect(three, of_three, "3") == "stops");
+    BOOST_TEST(effect(three, of_three, "1") == "goes on");
+    of_three.witnesses = nodes("2");
+    BOOST_TEST(effect(three, of_three, "3") == "stops");
+    BOOST_TEST(effect(three, of_three, "1") == "goes on");
+
+    voter_facts of_five{nodes("12345"), nodes("12345")};
+    of_five.broken_links = {nodes("12")};
+    BOOST_TEST(effect(five, of_five, "5") == "goes on");
+    // Only node 3 reaches a quorum, and the others may have longer logs.
+    BOOST_TEST(effect(five, of_five, "45") == "stops");
+    BOOST_TEST(margin_of(threshold_tree::of(five), of_five).survived == 1U);
+    of_five.broken_links = {nodes("12"), nodes("34")};
+    BOOST_TEST(effect(five, of_five, "5") == "goes on");
+    of_five.broken_links.push_back(nodes("13"));
+    BOOST_TEST(effect(five, of_five, "5") == "stops");
+}
+
 BOOST_AUTO_TEST_CASE(an_exposed_group_needs_the_holder_of_the_newest_entry) {
     voter_facts facts{nodes("123"), nodes("123"), nodes("3")};
     BOOST_TEST(effect(three, facts, "1") == "goes on");

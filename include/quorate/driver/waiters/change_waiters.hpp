@@ -201,6 +201,12 @@ public:
                                  pump_.is_full(m.who.id),
                                  seen && seen->lags,
                                  (seen || m.who == raft.self()) && pump_.is_damaged(m.who.id)});
+            if constexpr (!Pump::rests) {
+                auto& missing = *r.members.back().missing_links;
+                if (m.who == raft.self()) missing = network_.missing_links(raft);
+                else if (r.leads)
+                    missing = network_.reported_links().missing_at(m.who, pump_.now());
+            }
             if (is_witness(m.who.store) || is_witness(raft.self().store)) return;
             r.level_possible = levels::common(r.level_possible, level.value_or(r.level));
         });

@@ -134,6 +134,10 @@ http_response result_response(payloads::text text, Result const& result,
                          .zone = text_or_null(m.zone),
                          .spare = m.spare};
     if (m.answers != reachability::unknown) out.answers = m.answers == reachability::yes;
+    if (m.missing_links) {
+        auto& ids = out.missing_links.emplace();
+        for (auto const id : *m.missing_links) ids.push_back(id.value);
+    }
     if (m.round_trip)
         out.round_trip_us = static_cast<std::uint64_t>(
             std::chrono::ceil<std::chrono::microseconds>(*m.round_trip).count());

@@ -63,6 +63,11 @@ struct member_view {
     bool spare = false;
     bool is_full = false;
     bool is_far_behind = false;
+    std::optional<std::vector<node_id>> missing_links{};  ///< empty if the node cannot know them
+
+    bool lacks_link_to(node_id other) const {
+        return missing_links && std::ranges::count(*missing_links, other) != 0;
+    }
     friend bool operator==(member_view const&, member_view const&) = default;
 };
 

@@ -47,6 +47,7 @@ inline member_view view_of(member_report const& m, bool leads, log_index last_in
     v.spare = m.spare;
     v.is_full = m.is_full;
     v.is_far_behind = m.is_far_behind;
+    if (leads || is_self) v.missing_links = *m.missing_links;
     if (v.witness && v.lag) {
         // A witness is not owed uncommitted entries (rule: witness-trails).
         auto const lag = std::max(status.commit, m.match) - m.match;

@@ -160,6 +160,9 @@ struct member {
     bool witness = false;
     text zone{};
     bool spare = false;
+    /// The members that it cannot connect to. A node knows its own, and the leader all that were
+    /// reported. Servers before 0.4 and a host's replicas report none.
+    std::optional<std::vector<std::uint64_t>> missing_links{};
 };
 
 /// GET /v1/members

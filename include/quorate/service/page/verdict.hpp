@@ -131,7 +131,8 @@ inline std::string full_strength_text(quorum_view const& quorum) {
     if (witnesses_of(view.quorum).empty()) return "No witness has a vote. " + usual;
     auto text = "Protected: the servers hold all writes. " + usual;
     auto const working = working_now(view);
-    if (!working.unknown.empty() || working.committing == all_working(view.quorum).any())
+    if (!working.unknown.empty() ||
+        (working.committing == all_working(view.quorum).any() && working.broken_links.empty()))
         return text;
     return text + " At present, it survives " +
            survived_text(view.quorum, write_margin(view.quorum, working), working.any(),
@@ -156,6 +157,11 @@ inline std::string full_strength_text(quorum_view const& quorum) {
     add(working.lagging, " is catching up. ", " are catching up. ");
     add(answering - working.committing - working.full - working.lagging, " refuses entries. ",
         " refuse entries. ");
+    auto const& links = working.broken_links;
+    constexpr std::size_t links_shown = 3;
+    for (std::size_t i = 0; i < links.size() && i < links_shown; ++i)
+        add(links[i], "", " have no link to each other. ");
+    if (links_shown < links.size()) out += "Further links are broken too. ";
     return out;
 }
 
@@ -171,7 +177,7 @@ inline std::string full_strength_text(quorum_view const& quorum) {
     bool const is_complete = detail.empty();
     if (!quorum.commits(working.committing))
         return {severity::bad, "No quorum", detail + "Writes cannot commit."};
-    if (!quorum.elects(working.electing))
+    if (effect_of_loss(quorum, working, {}).stops_writes)
         return {severity::bad, "No quorum for an election",
                 detail + "Writes commit only as long as this node stays the leader."};
     if (is_complete) detail = "All voters respond. ";

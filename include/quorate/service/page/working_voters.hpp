@@ -84,6 +84,11 @@ inline bool is_lagging(member_view const& m, cluster_view const& view) {
                                 : working.committing)
             .insert(slot);
     }
+    auto const& voters = view.quorum.voters;
+    working.broken_links =
+        membership::find_broken_links(working.any(), [&](std::size_t from, std::size_t to) {
+            return view.find(voters[from].id)->lacks_link_to(voters[to].id);
+        });
     return working;
 }
 
@@ -143,10 +148,11 @@ inline slot_set seats_of(quorum_view const& quorum, system_view const& system, s
 
 /// The failures that do not stop writes. The gates complete a search that has reached its limit, so
 /// the result is exact for all rules in which each voter occurs once, unless the cluster is
-/// exposed.
+/// exposed or has a broken link.
 inline failure_margin write_margin(quorum_view const& quorum, working_voters const& working) {
     auto margin = membership::margin_of(quorum, working);
     if (margin.survived == 0 || !margin.fatal.empty() || is_exposed(quorum, working)) return margin;
+    if (!working.broken_links.empty()) return margin;
     if (auto const fatal = fatal_set_by_gates(quorum, working)) {
         margin.fatal = *fatal;
         margin.survived = static_cast<std::size_t>(fatal->size()) - 1;

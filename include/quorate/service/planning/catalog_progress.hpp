@@ -145,7 +145,12 @@ inline bool catalog_survives(payloads::listed_host const& stopped,
                seen.hosts.at(id).why_not_ready.empty();
     });
     auto const lost = slots_where(*rule, [&](node_id id) { return id.value == stopped.id; });
-    return !membership::effect_of_loss(*rule, {ready, ready}, lost).stops_writes;
+    membership::voter_facts facts{ready, ready};
+    facts.broken_links =
+        membership::find_broken_links(ready, [&](std::size_t from, std::size_t to) {
+            return seen.lacks_link(rule->members()[from], rule->members()[to]);
+        });
+    return !membership::effect_of_loss(*rule, facts, lost).stops_writes;
 }
 
 /// Why the catalog forbids the stop of this host; empty if it does not.

@@ -44,14 +44,19 @@ public:
         for (auto const voter : leader.voters()) {
             auto const why = voter == server_ ? "" : why_unfit(voter, group, seen, goal);
             if (why.empty()) fit.push_back(voter);
-            else reasons.push_back(noun_ + " " + std::to_string(voter.value) + " " + why);
+            else reasons.push_back(name_of(voter) + " " + why);
         }
+        // Followers need no link to each other until they have to elect a leader.
+        for (auto const from : fit)
+            for (auto const to : fit)
+                if (from != server_ && to != server_ && seen.lacks_link(from, to))
+                    reasons.push_back(name_of(from) + " has no link to " + name_of(to));
         auto const& system = parsed(leader.system);
         if (!system && !leader.may_fail)
             return "its custom quorum system cannot be evaluated: see the status page";
         // Only the leader can evaluate a custom type, but it may still count an unfit voter.
         auto const effect =
-            system ? effect_of_stop(*system, leader, fit)
+            system ? effect_of_stop(*system, leader, fit, seen)
                    : membership::loss_effect{!reasons.empty() || !has(*leader.may_fail, server_),
                                              leader.is_exposed};
         if (!effect.stops_writes) return "";
@@ -62,17 +67,38 @@ public:
     }
     /// If not, the check needs `seen_replica::may_fail`.
     bool can_evaluate(std::string const& system) { return parsed(system).has_value(); }
+    /// What `why_unsafe` could not check, as the end of a sentence; usually empty.
+    std::string unchecked_text(survey const& seen) const {
+        std::vector<node_id> older;
+        for (auto const& [id, host] : seen.hosts) {
+            auto const votes = [voter = id](auto const& g) {
+                return g.second.guide().has_voter(voter);
+            };
+            if (!host.reports_links && id != server_ && std::ranges::any_of(seen.groups, votes))
+                older.push_back(id);
+        }
+        if (older.empty()) return "";
+        return "; it was not checked whether " + noun_ + (older.size() == 1 ? " " : "s ") +
+               ids_text(older) +
+               " can connect to the others, which an older release does not report";
+    }
 
 private:
+    std::string name_of(node_id id) const { return noun_ + " " + std::to_string(id.value); }
     static bool has(std::vector<node_id> const& ids, node_id id) {
         return std::ranges::count(ids, id) != 0;
     }
     membership::loss_effect effect_of_stop(threshold_tree const& system, seen_replica const& leader,
-                                           std::vector<node_id> const& fit) const {
+                                           std::vector<node_id> const& fit,
+                                           survey const& seen) const {
         auto const slots = [&](std::vector<node_id> const& ids) {
             return slots_where(system, [&](node_id id) { return has(ids, id); });
         };
         membership::voter_facts facts{slots(fit), slots(fit), slots(leader.witnesses)};
+        facts.broken_links =
+            membership::find_broken_links(facts.any(), [&](std::size_t from, std::size_t to) {
+                return seen.lacks_link(system.members()[from], system.members()[to]);
+            });
         auto const stopped = slots({server_});
         // If the leader cannot tell who has the newest entry, it may be this server alone.
         if (leader.is_exposed)
@@ -88,10 +114,6 @@ private:
         auto const& host = seen.hosts.at(voter);
         if (!host.why_not_ready.empty()) return "is not ready: " + host.why_not_ready;
         if (host.is_full) return "is full, so it takes no writes";
-        // Followers need no link to each other until they have to elect a leader.
-        for (auto const& l : host.links)
-            if (!l.is_up && l.id != server_ && leader.has_voter(l.id) && seen.hosts.contains(l.id))
-                return "has no link to host " + std::to_string(l.id.value);
         if (!r->runs() || r->cluster != leader.cluster || r->leader != leader.host ||
             !leader.has_voter(voter))
             return "does not follow the leader";

@@ -51,6 +51,7 @@ struct seen_host {
     std::uint64_t exposed = 0;  ///< of the groups that it leads
     std::string catalog{};      ///< the name of a `catalog_phase`; empty without a catalog
     std::string reload_error{};
+    bool reports_links = true;  ///< false for a node of a release before 0.4
 };
 
 struct seen_replica {
@@ -193,6 +194,11 @@ struct survey {
             for (auto const& l : each.second.links)
                 if (l.id == id && l.is_up) return true;
         return hosts.contains(id);
+    }
+    /// Whether the host `from` was found, and reports that its link to `to` is down.
+    bool lacks_link(node_id from, node_id to) const {
+        auto const is_down = [&](seen_link const& l) { return l.id == to && !l.is_up; };
+        return hosts.contains(from) && std::ranges::any_of(hosts.at(from).links, is_down);
     }
     /// False for a host that was not found.
     bool is_witness(node_id id) const { return hosts.contains(id) && hosts.at(id).is_witness; }
