@@ -114,9 +114,8 @@ private:
         t.declining = declining_.all();
         t.down.swap(down_);
         for (auto const& m : node_.says_.board().now().members)
-            if (std::ranges::find(t.down, m.who.id) != t.down.end() &&
-                !node_.network_.store_of(m.who.id))
-                down_.push_back(m.who.id);
+            if (std::ranges::find(t.down, m.who.id) != t.down.end())
+                (node_.network_.store_of(m.who.id) ? t.restarted : down_).push_back(m.who.id);
         if (node_.has_list() && !search_.former_configuration().empty()) {
             t.former_configuration = search_.former_configuration();
             t.listed_system = search_.listed_system;

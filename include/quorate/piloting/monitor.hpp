@@ -127,11 +127,17 @@ private:
         follow_log(t, m, seen, o, passed);
         auto health = health_of(t, m, o);
         // A quick restart is over before the heartbeats are missed (rule: half-dead-is-dead).
-        if (health != server_health::new_disk &&
-            std::ranges::find(seen.tick.down, who.id) != seen.tick.down.end()) {
-            health = server_health::silent;
+        bool const was_down =
+            health != server_health::new_disk && std::ranges::count(seen.tick.down, who.id) != 0;
+        if (was_down) {
             // It may have crashed only a moment ago.
             if (t.timer.failed_for == duration{}) passed = duration{1};
+            // A server that is back still counts as silent if it has kept crashing for too long.
+            bool const is_back = m.reachable == reachability::yes &&
+                                 std::ranges::count(seen.tick.restarted, who.id) != 0 &&
+                                 t.timer.failed_for + passed < o.dead_after;
+            if (!is_back) health = server_health::silent;
+            else if (health == server_health::working) health = server_health::catching_up;
         }
         auto const other = health == server_health::new_disk ? *m.other_store : incarnation{};
         t.since = health == t.health && other == t.other_store ? t.since + passed : duration{};
@@ -143,8 +149,9 @@ private:
                                     : server_role::learner;
         server s{{who.id, m.what.address, m.zone, role, m.witness, health, t.since}};
         // A new store has yet to show that it works.
-        bool const is_sound = !s.is_failing() && (health == server_health::working || m.match);
-        t.timer.advance(passed, s.is_failing(), is_sound, o.stable_after);
+        bool const has_failed = was_down || s.is_failing();
+        bool const is_sound = !has_failed && (health == server_health::working || m.match);
+        t.timer.advance(passed, has_failed, is_sound, o.stable_after);
         s.store = who.store;
         s.priority = m.what.priority;
         s.leads = who.id == seen.status.id;

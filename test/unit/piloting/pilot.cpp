@@ -424,4 +424,30 @@ BOOST_AUTO_TEST_CASE(the_advice_for_a_full_voter_names_its_disk) {
                c.shown().text);
 }
 
+// (rule: autopilot-never-worsens)
+BOOST_AUTO_TEST_CASE(no_working_voter_gives_its_place_to_a_spare_that_lacks_a_link) {
+    piloted c{{voter(1, "a"), voter(2, "a"), voter(3, "b"), spare(4, "b")}};
+    c.member(4).announced_zone = "c";
+    for (int i = 0; i < 60; ++i) {
+        c.pass(1s);
+        *c.member(4).missing_links = {{3}};
+    }
+    BOOST_TEST(c.has_voters({{1}, {2}, {3}}));
+    BOOST_TEST(c.shown().servers[3].note.starts_with("it has no link to node 3"));
+    c.member(4).missing_links->clear();
+    c.pass(1s);
+    BOOST_TEST(c.has_voters({{1}, {3}, {4}}));
+}
+
+// (rule: half-dead-is-dead)
+BOOST_AUTO_TEST_CASE(a_voter_that_is_back_is_not_silent_unless_it_keeps_crashing) {
+    piloted c{three_voters_and({spare(4)})};
+    c.tick.down = c.tick.restarted = {{3}};
+    c.pass(1s);
+    BOOST_TEST((c.shown().servers[2].health == server_health::catching_up));
+    BOOST_TEST(c.shown().text.find("silen") == std::string::npos, c.shown().text);
+    c.pass(31s);
+    BOOST_TEST(c.has_voters({{1}, {2}, {4}}));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

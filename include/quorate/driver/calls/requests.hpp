@@ -98,6 +98,7 @@ struct autopilot_tick {
     std::string listed_system{};
     /// Members at whose address no process listens, or did not at some time since the last tick.
     std::vector<node_id> down{};
+    std::vector<node_id> restarted{};  ///< those of `down` that are connected again
 };
 using tick_operation = operation_ptr<error_code, autopilot_tick>;
 

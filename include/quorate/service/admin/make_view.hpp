@@ -71,6 +71,25 @@ inline autopilot_status view_of(autopilot_status a, bool is_paused) {
     return a;
 }
 
+/// Keeps the autopilot's last report from calling a member silent that has returned since.
+inline void note_returned_members(autopilot_status& a, cluster_view const& view) {
+    auto const* const leader = view.find(view.asked);
+    for (auto& s : a.servers) {
+        auto const* const m = view.find(s.id);
+        if (s.health != server_health::silent || !leader || !m || m->answers != reachability::yes ||
+            leader->lacks_link_to(s.id))
+            continue;
+        s = {s.id, s.address, s.zone, s.role, s.witness, server_health::catching_up};
+        // Only a silent voter is in the text. A voter that keeps crashing stays there.
+        if (s.role != server_role::voter || a.needs_operator ||
+            (a.state != autopilot_state::waiting && a.state != autopilot_state::blocked))
+            continue;
+        a.state = autopilot_state::waiting;
+        a.text = "node " + std::to_string(s.id.value) + " has returned a moment ago";
+        a.next.reset();
+    }
+}
+
 /// `held` are the seats that are not vacant.
 template <class Quorum>
 system_view system_view_of(Quorum const& q, slot_set held) {
@@ -119,6 +138,7 @@ cluster_view view_of(membership_report<Quorum> const& r, node_status const& stat
     if (r.leads && status.autopilot)
         v.autopilot = service::view_of(*status.autopilot, v.autopilot_paused);
     for (auto const& m : r.members) v.members.push_back(view_of(m, r.leads, r.last_index, status));
+    if (v.autopilot) note_returned_members(*v.autopilot, v);
     return v;
 }
 
