@@ -26,6 +26,7 @@ inline void add_rows(std::vector<table_row>& rows, std::string const& name, json
     constexpr std::size_t name_max = 64;
     // NOLINTNEXTLINE(misc-no-recursion): as above
     service::for_each_field(v, [&](std::string const& key, json_tokens value) {
+        if (key.starts_with("level_")) return;  // see `add_upgrade_row`
         auto inner = name + (name.empty() ? "" : " ") + key;
         std::ranges::replace(inner, '_', ' ');
         add_rows(rows, inner.substr(0, name_max), value);
@@ -42,6 +43,15 @@ inline void add_host_rows(std::vector<table_row>& rows, payloads::host_status co
                         l.address.value_or("") + (l.up ? " up" : " DOWN " + l.why.value_or(""))});
     for (auto const& t : status.troubles)
         rows.push_back({"group " + std::to_string(t.group), t.trouble + ": " + t.text});
+}
+
+/// A node's levels are for scripts. People need to know only whether an upgrade is unfinished.
+inline void add_upgrade_row(std::vector<table_row>& rows, json_tokens body) {
+    auto const s = read_response<payloads::status>(body);
+    if (s && s->state == "running" && s->level_supported && s->level_supported != s->level_in_use)
+        rows.push_back({"upgrade",
+                        "this program has features that the cluster has not enabled; "
+                        "see 'quoratectl members'"});
 }
 
 /// The addresses of --at, with one for each server behind a load balancer.
@@ -72,6 +82,7 @@ inline ending show_status(options const& o, credentials const& own) {
         std::vector<table_row> rows{{"at", at.text}};
         add_rows(rows, "", a.tokens);
         if (host) add_host_rows(rows, *host);
+        else add_upgrade_row(rows, a.tokens);
         tables.push_back(aligned(rows, [](std::size_t) { return false; }));
         all.emplace_back(at.text, a.tokens);
     }
