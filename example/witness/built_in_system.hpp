@@ -54,7 +54,7 @@ public:
         };
         gates_ = [q](question which) { return q->gates(which); };
         kind_ = q->kind();
-        text_ = quorate::membership::rule_text(*q);
+        text_ = quorate::membership::handshake_text(*q);
         quorate::writer out;
         q->encode_named(out);
         encoding_.assign(out.view().begin(), out.view().end());
@@ -67,6 +67,7 @@ public:
         return gates_ ? gates_(which) : std::nullopt;
     }
     std::string kind() const { return kind_; }
+    /// For the handshake of a bootstrap. Messages show the gates.
     std::string text() const { return text_; }
     friend bool operator==(built_in_system const& x, built_in_system const& y) {
         return x.encoding_ == y.encoding_;

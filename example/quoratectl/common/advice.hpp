@@ -10,6 +10,7 @@
 #include <optional>
 #include <quorate/analysis/advice.hpp>
 #include <quorate/analysis/deployment.hpp>
+#include <quorate/quorums/system_text.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/text/words.hpp>
@@ -191,7 +192,7 @@ inline std::string commands_for(analysis::advice const& a, std::vector<seen_memb
     for (auto const& v : voters)
         if (v.is_planned)
             out += "  add " + std::to_string(v.id.value) + " HOST:PORT learner witness\n";
-    if (a.steps.size() != 1) out += "  system '" + a.system.text() + "'\n";
+    if (a.steps.size() != 1) out += "  system '" + quorate::quorums::system_text(a.system) + "'\n";
     bool are_in_order = true;
     for (auto const& x : a.leaders)
         for (auto const& y : a.leaders)

@@ -84,7 +84,8 @@ inline std::string why_not_ordered(seen_server const& s) {
 inline std::string silent_voters_warning(std::string const& text, sight const& seen) {
     quorate::threshold_tree system;
     quorate::letter_names names;
-    if (quorate::threshold_tree::parse(text, names, system)) return "";
+    if (quorate::threshold_tree::parse(quorate::membership::without_lease(text), names, system))
+        return "";
     std::vector<node_id> silent;
     for (node_id const id : system.members())
         if (std::ranges::count(seen.servers, id, &seen_server::id) == 0) silent.push_back(id);

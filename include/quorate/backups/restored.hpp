@@ -18,7 +18,7 @@ struct restored {
     log_id at;         ///< the same in the new one, after `skip_ahead`
     cluster_id old_cluster;
     cluster_id new_cluster;
-    /// The quorum system that the restore has replaced, such as "majority of {1, 2, 3}".
+    /// The quorum system that the restore has replaced, such as "majority of (1,2,3)".
     std::string old_quorum_system{};
     /// The payload of the backup's configuration entry (doc/formats/wire.md).
     shared_bytes old_configuration{};

@@ -145,7 +145,7 @@ struct bootstrap_plan {
         for (auto const& m : members)
             out += codecs::concat({m.id.value, "=", m.address, m.witness ? "/witness" : "",
                                    m.spare ? "/spare, " : ", "});
-        out += membership::rule_text(quorum);
+        out += membership::handshake_text(quorum);
         if (is_automatic) out += ", with the autopilot";
         if (importer) out += codecs::concat({", importing from ", importer.value});
         // As the others show it.

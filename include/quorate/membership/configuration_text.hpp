@@ -6,13 +6,14 @@
 #include <chrono>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/membership/configuration.hpp>
-#include <quorate/optional_members.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/id_list.hpp>
 #include <quorate/quorums/lease.hpp>
+#include <quorate/quorums/system_text.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
+#include <string_view>
 #include <vector>
 
 // Hides macros of other libraries from this header.
@@ -34,35 +35,46 @@ inline std::string lease_text(duration lease) {
     return codecs::concat({" with a lease of ", lease / std::chrono::milliseconds{1}, " ms"});
 }
 
-/// "majority of {1, 2, 3}"; or, of a system that has a text of its own, that one: "2 of (1:2, 2)".
-/// A lease stands behind: "majority of {1, 2, 3} with a lease of 750 ms".
-template <class Quorum>
-std::string rule_text(Quorum const& q) {
-    if constexpr (requires { std::string{q.text()}; }) return std::string{q.text()};
-    else if constexpr (quorums::lease_holder<Quorum> && requires { q.rule(); })
-        return rule_text(q.rule()) + lease_text(q.lease());
-    else if constexpr (requires { q.visit([](auto const&) { return 0; }); })
-        return q.visit([](auto const& held) { return rule_text(held); });
-    else {
-        QUORATE_WARN_IF_PUBLIC(
-            Quorum, text,
-            "quorum_system: text is ignored; it must be public std::string text() const");
-        return codecs::concat({kind_of(q), " of ", ids_text(q.members())});
-    }
+/// The part of a `rule_text` that `threshold_tree::parse` reads.
+inline std::string_view without_lease(std::string_view text) {
+    return text.substr(0, text.find(" with a lease of "));
 }
 
-/// The rule that is in effect: that of the system, or "node 1 alone, pending flexible of {1, 2}".
+/// The `system_text` and the lease, such as "majority of (1,2,3) with a lease of 750 ms".
 template <class Quorum>
-std::string rule_text(electorate<Quorum> const& e) {
-    if (!*e.sole_voter) return rule_text(e.quorum);
-    auto out = codecs::concat({"node ", e.sole_voter->value, " alone"});
-    if (id_list::make(e.quorum.members())) out.append(", pending ").append(rule_text(e.quorum));
+std::string rule_text(Quorum const& q) {
+    return quorums::system_text(q) + lease_text(quorums::lease_of(q));
+}
+
+/// The spelling of the first releases, such as "majority of {1, 2, 3}". Nodes that bootstrap
+/// compare it, so it must not change (rule: old-peers-read-all).
+template <class Quorum>
+std::string handshake_text(Quorum const& q) {
+    if constexpr (requires { std::string{q.text()}; }) return std::string{q.text()};
+    else if constexpr (quorums::lease_holder<Quorum> && requires { q.rule(); })
+        return handshake_text(q.rule()) + lease_text(q.lease());
+    else if constexpr (requires { q.visit([](auto const&) { return 0; }); })
+        return q.visit([](auto const& held) { return handshake_text(held); });
+    else return codecs::concat({kind_of(q), " of ", ids_text(q.members())});
+}
+
+/// `rule_text` or `handshake_text`.
+template <class Quorum>
+using spelling = std::string (*)(Quorum const&);
+
+/// The rule that is in effect: that of the system, or "majority of (1), pending majority of (1,2)".
+template <class Quorum>
+std::string rule_text(electorate<Quorum> const& e, spelling<Quorum> spell = rule_text<Quorum>) {
+    if (!*e.sole_voter) return spell(e.quorum);
+    auto out = codecs::concat({"majority of (", e.sole_voter->value, ")"});
+    if (id_list::make(e.quorum.members())) out.append(", pending ").append(spell(e.quorum));
     return out;
 }
 
-/// "majority of {1, 2, 3}, witnesses {3}, learners {4}"
+/// "majority of (1,2,3), witnesses {3}, learners {4}"
 template <class Quorum>
-[[gnu::cold]] std::string to_text(electorate<Quorum> const& e) {
+[[gnu::cold]] std::string to_text(electorate<Quorum> const& e,
+                                  spelling<Quorum> spell = rule_text<Quorum>) {
     std::vector<node_id> learners;
     std::vector<node_id> vacant;
     std::vector<node_id> witnesses;
@@ -74,7 +86,7 @@ template <class Quorum>
     }
     for (node_id id : e.voters())
         if (!e.find(id)) vacant.push_back(id);
-    auto out = rule_text(e);
+    auto out = rule_text(e, spell);
     if (!witnesses.empty()) out += codecs::concat({", witnesses ", ids_text(witnesses)});
     if (!vacant.empty()) out += codecs::concat({", vacant ", ids_text(vacant)});
     if (!learners.empty()) out += codecs::concat({", learners ", ids_text(learners)});
@@ -82,9 +94,11 @@ template <class Quorum>
     return out;
 }
 template <class Quorum>
-[[gnu::cold]] std::string to_text(configuration<Quorum> const& c) {
-    if (!c.target) return to_text(c.current);
-    return to_text(c.current) + (c.joint ? " and " : ", changing to ") + to_text(*c.target);
+[[gnu::cold]] std::string to_text(configuration<Quorum> const& c,
+                                  spelling<Quorum> spell = rule_text<Quorum>) {
+    if (!c.target) return to_text(c.current, spell);
+    return to_text(c.current, spell) + (c.joint ? " and " : ", changing to ") +
+           to_text(*c.target, spell);
 }
 
 }  // namespace quorate::inline v1::membership

@@ -105,7 +105,7 @@ struct node_status {
     std::string text;          ///< the last thing worth telling: a refused peer, a repaired store
     quorate::failure failure;  ///< why the node stopped by itself; empty otherwise
     log_index configured_at;   ///< where the newest configuration stands in this node's log
-    /// Who decides by it, and who only learns: "majority of {1, 2, 3}, learners {4}".
+    /// Who decides by it, and who only learns: "majority of (1,2,3), learners {4}".
     std::string configuration;
     std::vector<membership::member> members;  ///< of that configuration, with their addresses
     /// While this node leads: the first entry of its term, once it is applied here; none otherwise.

@@ -13,6 +13,7 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
 #include <quorate/quorums/sets.hpp>
+#include <quorate/quorums/system_text.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/quorums/truth_table.hpp>
 #include <quorate/quorums/weighted.hpp>
@@ -23,38 +24,6 @@
 
 /// Makes a value of any quorum type from a tree of thresholds.
 namespace quorate::inline v1::quorums {
-
-/// The gates of a system in the canonical form of `threshold_tree`. Making a tree would also check
-/// that the quorums intersect, which can take 50 ms, and every view of the members needs these.
-struct system_gates {
-    id_list members;
-    gate_tree commit;
-    gate_tree elect;
-    friend bool operator==(system_gates const&, system_gates const&) = default;
-};
-
-/// Nothing if the type does not describe itself by gates.
-template <class Quorum>
-std::optional<system_gates> gates_of_system(Quorum const& q) {
-    auto const members = id_list::make(q.members());
-    if (!members) return std::nullopt;
-    auto const canonical = [&](question which) {
-        auto const gates = quorums::gates_of(q, which);
-        quorums::slot_map const places{q, [&](node_id id) { return *members->slot_of(id); }};
-        return gates ? quorums::canonical(gates->moved(places)) : std::nullopt;
-    };
-    auto const commit = canonical(question::commits);
-    auto const elect = canonical(question::elects);
-    if (!commit || !elect) return std::nullopt;
-    return system_gates{*members, *commit, *elect};
-}
-
-/// Whether the system is a plain majority. A majority follows its voters when they change.
-template <class Quorum>
-bool is_majority(Quorum const& q) {
-    auto const m = majority::make(std::vector<node_id>{q.members().begin(), q.members().end()});
-    return m && gates_of_system(q) == gates_of_system(*m);
-}
 
 /// The value of a quorum type that decides as the tree does; nothing if the type has no such value.
 /// `now` is the present value, whose lease is kept. Any other type than those below takes part by a

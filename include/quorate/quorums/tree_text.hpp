@@ -133,11 +133,13 @@ private:
         if (counted) threshold = number();
         else if (!all && !any && !most) return fail(tree_fault::expected_rule);
         if (ok() && !word("of")) fail(tree_fault::expected_of);
-        if (ok() && !take('(')) fail(tree_fault::expected_list);
+        // Earlier releases print "majority of {1, 2, 3}".
+        bool const has_braces = most && ok() && take('{');
+        if (ok() && !has_braces && !take('(')) fail(tree_fault::expected_list);
         if (!ok() || !open(tree, begin)) return;
         do part(tree);
         while (ok() && take(','));
-        if (ok() && !take(')')) fail(tree_fault::expected_separator);
+        if (ok() && !take(has_braces ? '}' : ')')) fail(tree_fault::expected_separator);
         if (!ok()) return;
         auto const total = tree.open_weight();
         if (total > gate_tree::weight_sum_max) return fail(tree_fault::weights_too_large, begin);
@@ -190,7 +192,8 @@ private:
             return {};
         }
         bool const is_number = written.find_first_not_of("0123456789") == written.npos;
-        if (is_number && written.find_first_not_of('0') != written.npos) return {number()};
+        if (is_number && written.find_first_not_of('0') != written.npos)
+            return {number_up_to(UINT64_MAX)};
         at_ += written.size();
         auto const id = names_(written);
         skip_blanks();
@@ -224,17 +227,21 @@ private:
         return w;
     }
     constexpr std::uint32_t number() {
+        return static_cast<std::uint32_t>(number_up_to(UINT32_MAX));
+    }
+    constexpr std::uint64_t number_up_to(std::uint64_t limit) {
         auto const begin = at_;
         std::uint64_t value = 0;
         for (; at_ < text_.size() && digit(); ++at_) {
-            value = 10 * value + static_cast<std::uint64_t>(text_[at_] - '0');
-            if (value > 0xFFFFFFFFU) {
+            auto const next = static_cast<std::uint64_t>(text_[at_] - '0');
+            if (value > (limit - next) / 10) {
                 fail(tree_fault::number_too_large, begin);
                 return 0;
             }
+            value = 10 * value + next;
         }
         skip_blanks();
-        return static_cast<std::uint32_t>(value);
+        return value;
     }
 
     static constexpr bool is_digit(char c) { return '0' <= c && c <= '9'; }
@@ -362,7 +369,8 @@ inline char const* to_string(tree_fault f) {
         case tree_fault::member_twice:
             return "this member appears twice in one list; give it a weight instead";
         case tree_fault::zero_weight: return "a weight must not be 0";
-        case tree_fault::number_too_large: return "this number is larger than 4294967295";
+        case tree_fault::number_too_large:
+            return "this number is too large: an ID has 64 bits, and other numbers have 32";
         case tree_fault::threshold_out_of_reach:
             return "this threshold must be from 1 to the total weight of its list";
         case tree_fault::weights_too_large:

@@ -51,7 +51,7 @@ std::vector<std::string> observer_suite(O o) {
     tell("office_changed",
          events::office_changed{role::candidate, term{7}, {}, events::leader_loss::silent});
     tell("office_changed", events::office_changed{role::follower, term{7}, {2}, {}});
-    tell("configuration_changed", events::configuration_changed{{{7}, {9}}, "majority of {1}"});
+    tell("configuration_changed", events::configuration_changed{{{7}, {9}}, "majority of (1)"});
     tell("change_ended", events::change_ended{errc::outcome_unknown});
     tell("peer_met", events::peer_met{stranger});
     tell("peer_lost", events::peer_lost{{2}});

@@ -195,7 +195,7 @@ BOOST_FIXTURE_TEST_CASE(a_restore_takes_only_the_listed_groups, fixture) {
     fs::remove(file_of(1));  // the other groups' files are not needed
     auto const [restored, bad] = restore_only({{3}, {2}, {3}});
     BOOST_TEST_REQUIRE(!bad, bad.text);
-    BOOST_TEST(restored.at({2}).old_quorum_system == "majority of {1}");
+    BOOST_TEST(restored.at({2}).old_quorum_system == "majority of (1)");
     BOOST_REQUIRE(!open(9));
     BOOST_TEST((at(9).groups() == std::vector<group_id>{{2}, {3}}));
     BOOST_TEST(read(9, {3}).all.contains(3));

@@ -195,7 +195,7 @@ BOOST_FIXTURE_TEST_CASE(the_first_start_needs_all_listed_servers, servers) {
     pass(stable_after - 10ms);
     BOOST_TEST(!status(1).cluster);
     BOOST_REQUIRE(until([&] { return all_are_admitted(); }));
-    BOOST_TEST(status(4).configuration == "majority of {1, 2, 3}, spares {4}");
+    BOOST_TEST(status(4).configuration == "majority of (1,2,3), spares {4}");
     BOOST_TEST(status(4).level == (1U | with_zones));
     for (std::uint64_t id = 1; id <= 4; ++id) BOOST_TEST(member(id).zone == zones[id]);
 
@@ -287,10 +287,10 @@ BOOST_FIXTURE_TEST_CASE(a_spare_takes_the_place_of_a_dead_voter_and_keeps_it, se
     pass(dead_after - 100ms);
     BOOST_TEST(member(3).votes);
     BOOST_TEST((plan().next == autopilot_action::replace), plan().text);
-    BOOST_REQUIRE(becomes("majority of {1, 2, 4}, spares {3}"));
+    BOOST_REQUIRE(becomes("majority of (1,2,4), spares {3}"));
     launch(3);
     pass(dead_after);
-    BOOST_TEST(status(3).configuration == "majority of {1, 2, 4}, spares {3}");
+    BOOST_TEST(status(3).configuration == "majority of (1,2,4), spares {3}");
     BOOST_TEST(made(autopilot_action::replace) == 1U);
     BOOST_TEST(plan().failures_survived == 1U);
 }
@@ -299,14 +299,14 @@ BOOST_FIXTURE_TEST_CASE(an_unlisted_server_joins_also_if_the_leader_is_unlisted,
     zones[4] = "west";
     launch_listed();
     launch(4);
-    BOOST_REQUIRE(becomes("majority of {1, 2, 3}, spares {4}"));
+    BOOST_REQUIRE(becomes("majority of (1,2,3), spares {4}"));
     BOOST_TEST(member(4).zone == "west");
     kill(3);
-    BOOST_REQUIRE(becomes("majority of {1, 2, 4}, spares {3}"));
+    BOOST_REQUIRE(becomes("majority of (1,2,4), spares {3}"));
     pass(100ms);
     lead_at(4);
     launch(5);
-    BOOST_TEST(becomes("majority of {1, 2, 4}, spares {3, 5}"));
+    BOOST_TEST(becomes("majority of (1,2,4), spares {3, 5}"));
     BOOST_TEST(until([&] { return is_ready(5); }));
     BOOST_TEST(has_logged(4, "decided to admit node 5 at node-5"));
 }
@@ -328,7 +328,7 @@ BOOST_FIXTURE_TEST_CASE(a_removed_server_stays_out_until_it_is_empty, servers) {
     list_spare();
     launch_listed();
     kill(4);
-    BOOST_REQUIRE(becomes("majority of {1, 2, 3}"));
+    BOOST_REQUIRE(becomes("majority of (1,2,3)"));
     launch(4);
     BOOST_TEST(until([&] { return has_logged(4, "restart it with an empty data directory"); }));
     pass(3 * stable_after);
@@ -338,7 +338,7 @@ BOOST_FIXTURE_TEST_CASE(a_removed_server_stays_out_until_it_is_empty, servers) {
     kill(4);
     wipe(4);
     launch(4);
-    BOOST_TEST(becomes("majority of {1, 2, 3}, spares {4}"));
+    BOOST_TEST(becomes("majority of (1,2,3), spares {4}"));
 }
 
 // (rule: spares-join-after-the-commit)
@@ -394,7 +394,7 @@ BOOST_FIXTURE_TEST_CASE(a_pause_survives_a_new_leader_a_snapshot_and_a_restart, 
     BOOST_TEST(member(3).votes);
     BOOST_TEST(read(leader()).level == 1U);
     BOOST_REQUIRE(!set_paused(false));
-    BOOST_TEST(becomes("majority of {1, 2, 4}, spares {3}"));
+    BOOST_TEST(becomes("majority of (1,2,4), spares {3}"));
 }
 
 // (rule: autopilot-is-patient)
@@ -412,7 +412,7 @@ BOOST_FIXTURE_TEST_CASE(an_operator_has_time_for_the_next_step, servers) {
     wanted.members[3].spare = false;
     BOOST_REQUIRE(!change(wanted));
     BOOST_TEST(reaches(autopilot_state::blocked));
-    BOOST_TEST(status(1).configuration == "majority of {1, 2, 3}, learners {4}");
+    BOOST_TEST(status(1).configuration == "majority of (1,2,3), learners {4}");
     BOOST_TEST(member(4).zone == "east");
 }
 
@@ -429,7 +429,7 @@ BOOST_FIXTURE_TEST_CASE(a_running_cluster_gets_autopilots_which_wait_for_the_lev
     BOOST_TEST(look().level == 1U);
     BOOST_TEST(look().level_possible == (1U | with_zones));
     BOOST_REQUIRE(!set_level(look().level_known));
-    BOOST_TEST(becomes("majority of {1, 2, 3}, spares {4}"));
+    BOOST_TEST(becomes("majority of (1,2,3), spares {4}"));
 }
 
 BOOST_FIXTURE_TEST_CASE(zones_need_no_autopilot_and_machines_do_not_see_their_level, servers) {
@@ -481,7 +481,7 @@ BOOST_FIXTURE_TEST_CASE(a_survivor_keeps_the_level_and_admits_the_others_as_spar
     wipe(1);
     launch(1);
     launch(2);
-    BOOST_REQUIRE(becomes("majority of {2}, spares {1}"));
+    BOOST_REQUIRE(becomes("majority of (2), spares {1}"));
     BOOST_TEST(member(2).zone == "b");
     BOOST_TEST(read(2).value == 5);
     wipe(3);
@@ -506,7 +506,7 @@ BOOST_FIXTURE_TEST_CASE(the_listed_servers_find_a_cluster_that_an_unlisted_one_r
         wipe(id);
         launch(id);
     }
-    BOOST_REQUIRE(becomes("majority of {5}, spares {1, 2, 3}"));
+    BOOST_REQUIRE(becomes("majority of (5), spares {1, 2, 3}"));
     BOOST_REQUIRE(reaches(autopilot_state::blocked));
     BOOST_TEST(contains(plan().text, "could bootstrap a second cluster"));
     BOOST_REQUIRE(until([&] { return all_are_admitted(); }));
@@ -565,7 +565,7 @@ BOOST_FIXTURE_TEST_CASE(a_node_goes_on_without_its_autopilot, servers) {
     BOOST_TEST(!status(1).autopilot);
     BOOST_TEST(member(3).votes);
     attach(1);
-    BOOST_TEST(becomes("majority of {1, 2, 4}, spares {3}"));
+    BOOST_TEST(becomes("majority of (1,2,4), spares {3}"));
 }
 
 BOOST_FIXTURE_TEST_CASE(the_next_autopilot_of_a_node_has_the_list_of_its_start, servers) {

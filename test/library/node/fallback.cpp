@@ -81,7 +81,7 @@ BOOST_FIXTURE_TEST_CASE(the_larger_site_goes_on_with_all_writes_and_the_other_re
     BOOST_TEST(leader() == 0U);
     auto const began = clock.now();
     auto const done = fall_back(1);
-    BOOST_TEST(done.value.text == "the members are majority of {1, 2, 3}, learners {4, 5}");
+    BOOST_TEST(done.value.text == "the members are majority of (1,2,3), learners {4, 5}");
     BOOST_TEST(write(2).value == 11);
     BOOST_TEST((clock.now() - began < 1000ms));
     BOOST_TEST(!fall_back(3).ec);  // it is in effect already

@@ -84,7 +84,7 @@ BOOST_AUTO_TEST_CASE(a_lone_first_member_takes_in_two_others) {
     lone_first_member c;
     auto const done = c.change(1, c.of({1, 2, 3}));
     BOOST_TEST(!done.ec);
-    BOOST_TEST(says(done.value.text, "majority of {1, 2, 3}"), done.value.text);
+    BOOST_TEST(says(done.value.text, "majority of (1,2,3)"), done.value.text);
     auto const r = c.look(1);
     BOOST_TEST((r.leads && r.committed));
     BOOST_TEST((r.at.index == done.value.index));
@@ -529,7 +529,7 @@ BOOST_AUTO_TEST_CASE(a_survivor_goes_on_alone_in_a_cluster_of_its_own) {
     BOOST_TEST(says(to_text(seen), "would be written: entry "), to_text(seen));
     auto const [told, bad] = recover(majority::of(3), {7, 7});
     BOOST_REQUIRE(!bad);
-    BOOST_TEST(told.before == "majority of {1, 2, 3}");
+    BOOST_TEST(told.before == "majority of (1,2,3)");
     BOOST_TEST((told.old_cluster == cluster_before));
     BOOST_TEST((told.index == told.last.index + 1));
     BOOST_TEST((told.last == seen.last));  // looking has written nothing

@@ -51,7 +51,7 @@ disk: sync
 running
 joined cluster ef01c509a7caca905a01861c9af18e32
 bootstrapped cluster ef01c509a7caca905a01861c9af18e32
-majority of {1}
+majority of (1)
 follower in term 1
 disk: sync
 candidate in term 2
@@ -94,7 +94,7 @@ BOOST_AUTO_TEST_CASE(it_hears_of_peers_and_elections) {
     observed c{3};
     BOOST_REQUIRE(c.bootstrap());
     BOOST_TEST(c.text().find("met 2\n") != std::string::npos);
-    BOOST_TEST(c.text().find("majority of {1, 2, 3}\n") != std::string::npos);
+    BOOST_TEST(c.text().find("majority of (1,2,3)\n") != std::string::npos);
     auto const leads = "leader in term 2, 1 leads\n";
     BOOST_TEST(c.text().find(leads) != std::string::npos, c.text());
     c.lines.clear();
@@ -115,7 +115,7 @@ BOOST_AUTO_TEST_CASE(it_hears_of_changes_of_refusals_and_of_bounds) {
         c[1].async_change_membership(without_3, [&](error_code, auto) { ++changed; });
     });
     BOOST_REQUIRE(c.until([&] { return changed != 0; }));
-    BOOST_TEST(c.text().find("majority of {1, 2}\n") != std::string::npos, c.text());
+    BOOST_TEST(c.text().find("majority of (1,2)\n") != std::string::npos, c.text());
     BOOST_TEST(c.text().find("change ended: success\n") != std::string::npos, c.text());
 
     for (int i = 0; i < 3; ++i) c[1].async_read([](counter const&) {}, [](error_code) {});

@@ -94,7 +94,7 @@ BOOST_FIXTURE_TEST_CASE(a_restore_that_skips_ahead_repeats_no_fencing_token, wit
         (restore("9", {9}, {~std::uint64_t{0}}).second.code == quorate::errc::option_invalid));
     auto const [report, bad] = restore("9", {9}, {1'000'000'000'000});
     BOOST_REQUIRE_MESSAGE(!bad, bad.text);
-    BOOST_TEST(report.old_quorum_system == "majority of {1, 2, 3}");
+    BOOST_TEST(report.old_quorum_system == "majority of (1,2,3)");
     make(9);
     auto& restored = *nodes.back();
     restored.async_open([](error_code ec, quorate::start_report r) { BOOST_TEST(!ec, r.text); });

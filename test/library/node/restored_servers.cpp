@@ -27,7 +27,7 @@ namespace {
 
 using ids = std::vector<std::uint64_t>;
 constexpr std::uint64_t server_count = 5;
-constexpr auto all_vote = "majority of {1, 2, 3}";
+constexpr auto all_vote = "majority of (1,2,3)";
 
 /// What must outlive the nodes.
 struct belongings {
@@ -239,7 +239,7 @@ BOOST_FIXTURE_TEST_CASE(two_unlisted_restored_servers_found_one_cluster, servers
     lose_cluster();
     restore({4, 5});
     launch({4, 5, 1, 2, 3});
-    BOOST_TEST(becomes("majority of {1, 2, 3}, spares {4, 5}"));
+    BOOST_TEST(becomes("majority of (1,2,3), spares {4, 5}"));
 }
 
 BOOST_FIXTURE_TEST_CASE(each_server_is_restored_again_also_while_it_is_cut_off, servers) {
@@ -333,7 +333,7 @@ BOOST_FIXTURE_TEST_CASE(two_recovered_servers_wait_until_one_is_emptied, servers
     BOOST_TEST(keeps_waiting(1, "recovered data"));
     BOOST_TEST(keeps_waiting(2, "recovered data"));
     erase({1});
-    BOOST_TEST(becomes("majority of {2}"));
+    BOOST_TEST(becomes("majority of (2)"));
 }
 
 // (rule: voters-return-once)
@@ -359,14 +359,14 @@ BOOST_FIXTURE_TEST_CASE(the_voters_do_not_return_against_a_later_choice, servers
         erase({2, 3});
         restore({1});
         launch(have_returned ? ids{1, 2, 3} : ids{1, 2});
-        BOOST_REQUIRE(becomes(have_returned ? all_vote : "majority of {1}, spares {2}"));
+        BOOST_REQUIRE(becomes(have_returned ? all_vote : "majority of (1), spares {2}"));
         choose(majority::of(1, 2));
         choose(majority::of(1));
         pass(1s);
         compact_and_restart({1});
         if (!have_returned) launch({3});
         pass(5s);
-        BOOST_TEST(status(1).configuration == "majority of {1}, spares {2, 3}");
+        BOOST_TEST(status(1).configuration == "majority of (1), spares {2, 3}");
     }
 }
 

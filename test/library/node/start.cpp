@@ -269,7 +269,7 @@ BOOST_AUTO_TEST_CASE(of_a_list_alone_a_majority_decides) {
     for (std::uint64_t id : {2U, 3U}) c[id].async_join([](error_code, start_report) {});
     BOOST_REQUIRE(c.until([&] { return c.all_know_leader(); }));
     BOOST_TEST(!says(started.value.text, "without a vote"), started.value.text);
-    BOOST_TEST(c[1].status().configuration == "majority of {1, 2, 3}");
+    BOOST_TEST(c[1].status().configuration == "majority of (1,2,3)");
 }
 
 // `majority::of(1)` counts ids: it is node 1, and not one of three.
@@ -282,7 +282,7 @@ BOOST_AUTO_TEST_CASE(members_without_a_vote_are_named) {
     BOOST_REQUIRE(c.until([&] { return c.all_know_leader(); }));
     BOOST_TEST(!started.ec);
     BOOST_TEST(says(started.value.text, "members without a vote: {2, 3}"), started.value.text);
-    BOOST_TEST(c[1].status().configuration == "majority of {1}, learners {2, 3}");
+    BOOST_TEST(c[1].status().configuration == "majority of (1), learners {2, 3}");
 }
 
 BOOST_AUTO_TEST_CASE(more_members_than_can_vote_need_a_quorum_system) {

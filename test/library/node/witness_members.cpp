@@ -90,7 +90,7 @@ BOOST_AUTO_TEST_CASE(all_three_may_be_given_the_same_list) {
         BOOST_TEST(c.write(7) == 7);
         BOOST_TEST(c[3].status().witness);
         BOOST_TEST(!c[2].status().witness);
-        BOOST_TEST(mentions(c[3].status().configuration, "majority of {1, 2, 3}, witnesses {3}"));
+        BOOST_TEST(mentions(c[3].status().configuration, "majority of (1,2,3), witnesses {3}"));
     }
 }
 

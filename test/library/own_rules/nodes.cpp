@@ -327,7 +327,7 @@ BOOST_FIXTURE_TEST_CASE(a_recovered_node_votes_alone_until_its_voters_are_back, 
 
     auto const second = add_member<original>(1);
     BOOST_TEST(second.text ==
-               "the members are node 2 alone, pending majority of {1, 2, 3}, learners {1}");
+               "the members are majority of (2), pending majority of (1,2,3), learners {1}");
     auto const without =
         change<original>([](auto& wanted, auto const&) { wanted.members.pop_back(); });
     BOOST_TEST(without.text.find("node 2 is the only voter") != std::string::npos, without.text);
@@ -337,7 +337,7 @@ BOOST_FIXTURE_TEST_CASE(a_recovered_node_votes_alone_until_its_voters_are_back, 
 
     BOOST_REQUIRE(!start<original>(1).ec);
     catch_up();
-    BOOST_TEST(add_member<original>(3).text == "the members are majority of {1, 2, 3}");
+    BOOST_TEST(add_member<original>(3).text == "the members are majority of (1,2,3)");
     catch_up();
     BOOST_TEST(is_edit(start<edited>(2)));
     BOOST_TEST(value() == 7);
@@ -379,7 +379,7 @@ BOOST_FIXTURE_TEST_CASE(a_restored_cluster_returns_to_its_rule_with_other_ids, n
     for (std::uint64_t const id : {4U, 5U}) BOOST_TEST(!add_member<original>(id).ec);
     catch_up();
     BOOST_TEST(set_voters(1, 4, 6).text.find("voter 6 is not in the list") != std::string::npos);
-    BOOST_TEST(set_voters(1, 4, 5).text == "the members are majority of {1, 4, 5}");
+    BOOST_TEST(set_voters(1, 4, 5).text == "the members are majority of (1,4,5)");
     stop(1);
     BOOST_TEST(value() == 5);
 }

@@ -224,7 +224,8 @@ private:
                 broken(n_.name() + " writes another configuration than it decides by");
             if (quorate::log_index{1} < c->id.index) judge<Terms>::check_change(n_, *now);
             host_.report([&] {
-                return "  " + n_.name() + " decides by " + quorate::membership::to_text(*now);
+                return "  " + n_.name() + " decides by " +
+                       to_text(*now, quorate::membership::handshake_text<any_system>);
             });
             return {{c->id.term, host_.payload(n_), host_.shared(*now)}};
         }

@@ -153,7 +153,7 @@ void expect_decides(core_world<Terms>& world, words& w) {
     std::string wanted;
     while (!w.empty()) wanted += (wanted.empty() ? "" : " ") + w.next();
     auto const* c = n.core->configuration();
-    auto const is = c ? quorate::membership::to_text(*c) : "nothing";
+    auto const is = c ? to_text(*c, quorate::membership::handshake_text<any_system>) : "nothing";
     demand(is == wanted, n.name() + " decides by " + is);
 }
 

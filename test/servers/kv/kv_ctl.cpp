@@ -55,7 +55,7 @@ BOOST_AUTO_TEST_CASE(advice_rests_on_measured_round_trips_and_can_be_followed) {
     BOOST_REQUIRE(ctl({"system", "all of (1,2,3)"}).code == 0);
     auto const changed = ctl({"advise", "survive", "1", "nodes"});
     BOOST_TEST(changed.says("it does not meet the requirements"), changed.text);
-    BOOST_TEST(changed.says("  system '2 of (1, 2, 3)'\n"), changed.text);
+    BOOST_TEST(changed.says("  system 'majority of (1,2,3)'\n"), changed.text);
     BOOST_TEST(ctl({"members"}).says("quorum system: 3 of (1, 2, 3)"));  // advice changes nothing
     BOOST_TEST(ctl({"system", "2 of (1, 2, 3)"}).code == 0);
     BOOST_TEST(ctl({"advise", "survive", "1", "nodes"}).says("Keep the quorum system"));

@@ -109,15 +109,14 @@ bool replace_and_grow(cluster& c, writer& w) {
     c.wipe(3);
     w.progress();
     c.start(3);
-    check_done(c, {"replace", "3", c.peer_address(3)}, "the members are majority of {1, 2, 3}");
+    check_done(c, {"replace", "3", c.peer_address(3)}, "the members are majority of (1,2,3)");
     w.progress();
 
     c.start(4);
     c.start(5);
-    check_done(c, {"add", "4", c.peer_address(4), "learner"},
-               "majority of {1, 2, 3}, learners {4}");
-    check_done(c, {"promote", "4"}, "majority of {1, 2, 3, 4}");
-    check_done(c, {"add", "5", c.peer_address(5)}, "majority of {1, 2, 3, 4, 5}");
+    check_done(c, {"add", "4", c.peer_address(4), "learner"}, "majority of (1,2,3), learners {4}");
+    check_done(c, {"promote", "4"}, "majority of (1,2,3,4)");
+    check_done(c, {"add", "5", c.peer_address(5)}, "majority of (1,2,3,4,5)");
     w.progress();
     auto const shown = ctl(c, {"members"});
     for (std::size_t id = 1; id <= 5; ++id)
@@ -134,9 +133,9 @@ void shrink(cluster& c, writer& w) {
     check_done(c, {"transfer", "4"}, "node 4 leads");
     check_done(c, {"demote", "5"}, "learners {5}");
     check_done(c, {"demote", "5"}, "node 5 is a learner already");
-    check_done(c, {"remove", "5"}, "majority of {1, 2, 3, 4}");
+    check_done(c, {"remove", "5"}, "majority of (1,2,3,4)");
     check_done(c, {"add", "3", c.peer_address(3)}, "node 3 is a member already");
-    check_done(c, {"remove", "4"}, "majority of {1, 2, 3}");  // the leader itself
+    check_done(c, {"remove", "4"}, "majority of (1,2,3)");  // the leader itself
     BOOST_TEST(eventually([&] { return c.leader() != 4 && c.leader() != 0; }), c.logs());
     for (std::size_t id : {4U, 5U}) {
         c[id].signal(SIGTERM);
@@ -185,7 +184,7 @@ BOOST_AUTO_TEST_CASE(a_plan_changes_nothing_and_a_follower_names_the_leader) {
     auto const before = configured_at(c);
     check_done(c,
                {"plan", "zone", "east", "1,4", "zone", "west", "2", "add", "4", c.peer_address(4)},
-               "step 2 of 2: majority of {1, 2, 3, 4}");
+               "step 2 of 2: majority of (1,2,3,4)");
     check_done(c, {"plan", "replace", "3", c.peer_address(3)}, "vacant {3}");
     check_fails(c, 1, {"plan", "zone", "east", "1,44", "demote", "3"},
                 "zone 'east': node 44 is not a member");
@@ -200,7 +199,7 @@ BOOST_AUTO_TEST_CASE(a_plan_changes_nothing_and_a_follower_names_the_leader) {
     // Asks for nothing.
     auto const planned = c.connect(follower).call({"CLUSTER.PLAN", "REMOVE", "3"});
     BOOST_REQUIRE(planned);
-    BOOST_TEST(planned->text.find("step 1 of 1: majority of {1, 2}") != std::string::npos,
+    BOOST_TEST(planned->text.find("step 1 of 1: majority of (1,2)") != std::string::npos,
                planned->text);
     // A server that is not the leader's: the tool says whose it needs.
     auto const e = run(c, {QUORATE_KV_CTL_BINARY, "--at", c.client_address(follower), "--wait", "1",
@@ -289,7 +288,7 @@ BOOST_AUTO_TEST_CASE(a_node_comes_back_with_an_empty_disk_at_another_address) {
     child other{{QUORATE_KV_BINARY, "--id", "3", "--dir", c.directory(4), "--client",
                  c.client_address(4), "--peer", c.peer_address(4), "--join"},
                 c.path("log4")};
-    check_done(c, {"replace", "3", c.peer_address(4)}, "the members are majority of {1, 2, 3}");
+    check_done(c, {"replace", "3", c.peer_address(4)}, "the members are majority of (1,2,3)");
     check_done(c, {"members"}, c.peer_address(4) + "  voter");
     auto to = c.connect(4);
     BOOST_TEST(eventually([&] {
@@ -312,19 +311,19 @@ BOOST_AUTO_TEST_CASE(one_survivor_of_three_goes_on_alone_and_old_members_are_ref
     auto const asked = run(c, words);
     BOOST_TEST(asked.code == 3);
     for (auto const* text :
-         {"THIS MAY LOSE ACKNOWLEDGED WRITES", "previous quorum: majority of {1, 2, 3}\n",
+         {"THIS MAY LOSE ACKNOWLEDGED WRITES", "previous quorum: majority of (1,2,3)\n",
           "\nmissing: node 1 at ", "\nLOST: ", "\nwould be written: entry ", "\nnothing was done"})
         BOOST_TEST(asked.says(text), asked.text);
     words.push_back("--yes-lose-data");
     auto const done = run(c, words);
     BOOST_TEST(done.code == 0, done.text);
     for (auto const* text :
-         {"previous quorum: majority of {1, 2, 3}", "\nwritten: entry ", "kv --join", "kv_ctl add"})
+         {"previous quorum: majority of (1,2,3)", "\nwritten: entry ", "kv --join", "kv_ctl add"})
         BOOST_TEST(done.says(text), done.text);
     auto const again = run(c, words);  // now it has lost nothing
     BOOST_TEST(again.code == 1);
     BOOST_TEST(again.text ==
-               "kv: recover: node 2 is already a quorum by itself, with majority of {2}: no quorum "
+               "kv: recover: node 2 is already a quorum by itself, with majority of (2): no quorum "
                "is lost, so start it normally\n");
 
     c.start(2);
@@ -342,8 +341,8 @@ BOOST_AUTO_TEST_CASE(one_survivor_of_three_goes_on_alone_and_old_members_are_ref
     c.wipe(1);
     c.start(1);
     c.start(3);
-    check_done(c, {"add", "1", c.peer_address(1)}, "majority of {1, 2}");
-    check_done(c, {"add", "3", c.peer_address(3)}, "majority of {1, 2, 3}");
+    check_done(c, {"add", "1", c.peer_address(1)}, "majority of (1,2)");
+    check_done(c, {"add", "3", c.peer_address(3)}, "majority of (1,2,3)");
     BOOST_TEST(eventually([&] {
         auto const r = c.connect(3).call({"GET", "k"});
         return r && r->text == "v";

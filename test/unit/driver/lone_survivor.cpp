@@ -86,7 +86,7 @@ BOOST_AUTO_TEST_CASE(the_survivor_is_the_only_member_and_keeps_its_number_and_it
 BOOST_AUTO_TEST_CASE(the_report_says_who_is_missing_and_where_the_log_ends) {
     auto const r = plan(log_of({majority::of(1, 3), majority::of(1, 2, 3)})).report;
     BOOST_TEST(r.survivor.value == 3U);
-    BOOST_TEST(r.before == "majority of {1, 2, 3}");
+    BOOST_TEST(r.before == "majority of (1,2,3)");
     BOOST_TEST((r.missing == std::vector{make_member(1), make_member(2)}));
     BOOST_TEST((r.last == log_id{{4}, {2}}));
     BOOST_TEST(r.index.value == 3U);
@@ -161,7 +161,7 @@ BOOST_AUTO_TEST_CASE(a_node_that_was_removed_may_survive_as_the_member_that_it_w
 
 BOOST_AUTO_TEST_CASE(a_node_that_decides_alone_has_lost_no_quorum) {
     BOOST_TEST(refusal(log_of({majority::of(1, 2, 3), majority::of(3)})) ==
-               "recover: node 3 is already a quorum by itself, with majority of {3}: no quorum is "
+               "recover: node 3 is already a quorum by itself, with majority of (3): no quorum is "
                "lost, so start it normally");
 }
 

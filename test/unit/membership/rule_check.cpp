@@ -193,9 +193,9 @@ BOOST_AUTO_TEST_CASE(a_bad_system_does_not_block_a_recovery_and_is_not_kept) {
         BOOST_TEST(!membership::check_rules<sequential_terms>(survivor.next));
         return membership::to_text(survivor.next);
     };
-    BOOST_TEST(recover(original{}) == "node 2 alone, pending majority of {1, 2, 3}");
-    BOOST_TEST(recover(three_seats<build::unsafe>::of(1, 2, 3)) == "node 2 alone");
-    BOOST_TEST(recover(three_seats<build::stuck>{}) == "node 2 alone");
+    BOOST_TEST(recover(original{}) == "majority of (2), pending majority of (1,2,3)");
+    BOOST_TEST(recover(three_seats<build::unsafe>::of(1, 2, 3)) == "majority of (2)");
+    BOOST_TEST(recover(three_seats<build::stuck>{}) == "majority of (2)");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -93,8 +93,7 @@ BOOST_AUTO_TEST_CASE(a_vacant_seat_is_nobody_to_lose) {
     BOOST_TEST(to_text(s).starts_with("survives no failure; cannot work without any one of "),
                to_text(s));
     BOOST_TEST(to_text(vacant) ==
-               "majority of {1, 2, 3}, vacant {2}, changing to majority of "
-               "{1, 2, 3}");
+               "majority of (1,2,3), vacant {2}, changing to majority of (1,2,3)");
 }
 
 BOOST_AUTO_TEST_CASE(what_writing_and_electing_survive_is_told_apart_where_it_differs) {
@@ -112,20 +111,19 @@ BOOST_AUTO_TEST_CASE(a_plan_can_be_read) {
     next.members.push_back({{{7}, {0, 7}}, "host:1"});
     BOOST_TEST(
         describe(plan_of(now, next), now, centres) ==
-        "now: majority of {1, 2, 3}\n  survives any 1 failure; any one of these zones may fail: "
-        "east, west, north\n  a write is in at least 2 zones\nstep 1 of 3: majority of {1, 2, 3}, "
-        "changing to majority of {1, 2, 4}, "
+        "now: majority of (1,2,3)\n  survives any 1 failure; any one of these zones may fail: "
+        "east, west, north\n  a write is in at least 2 zones\nstep 1 of 3: majority of (1,2,3), "
+        "changing to majority of (1,2,4), "
         "learners {7}\n  survives any 1 failure; any one of these zones may fail: east, west, "
-        "north\n  a write is in at least 2 zones\nstep 2 of 3: majority of {1, 2, 3} and majority "
-        "of {1, 2, 4}, learners {7}\n  "
+        "north\n  a write is in at least 2 zones\nstep 2 of 3: majority of (1,2,3) and majority "
+        "of (1,2,4), learners {7}\n  "
         "survives any 1 failure; 2 network partitions stop it, such as {1, 3} | {2, 4}; any one of "
         "these zones may fail: west, north; zones that MUST NOT fail: east\n  a write is in at "
         "least 2 zones\nstep 3 of 3: majority "
-        "of {1, 2, 4}, learners {7}\n  survives any 1 failure; any one of these zones may fail: "
+        "of (1,2,4), learners {7}\n  survives any 1 failure; any one of these zones may fail: "
         "west, north; zones that MUST NOT fail: east\n  a write can be in only one zone\n");
-    BOOST_TEST(
-        describe(plan_of(now, make(majority::of(1, 2, 3))), now) ==
-        "now: majority of {1, 2, 3}\n  survives any 1 failure\nthere is nothing to change\n");
+    BOOST_TEST(describe(plan_of(now, make(majority::of(1, 2, 3))), now) ==
+               "now: majority of (1,2,3)\n  survives any 1 failure\nthere is nothing to change\n");
 }
 
 BOOST_AUTO_TEST_CASE(of_many_voters_the_zones_are_told) {

@@ -417,7 +417,9 @@ BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     auto const check_section = [&](char const* name, std::string const& text) {
         quorate_test::check_generated("metrics.md", name, metric_tables(text, listed));
     };
-    check_section("node", to_prometheus(none, node_status{}));
+    node_status of_node;
+    of_node.members.push_back({{{2}, {}}, "n2:1"});
+    check_section("node", to_prometheus(none, of_node));
     check_section("autopilot", to_prometheus(none, leader_with_autopilot()));
     check_section("host", to_prometheus(none, of_host));
     check_section("catalog", of_catalog.take());

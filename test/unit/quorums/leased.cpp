@@ -40,7 +40,7 @@ BOOST_AUTO_TEST_CASE(it_decides_as_its_rule) {
     BOOST_TEST((three.lease() == 750ms));
     BOOST_TEST((quorums::lease_of(any{three}) == 750ms));
     BOOST_TEST((quorums::lease_of(any{majority::of(1)}) == 0ms));
-    BOOST_TEST(membership::rule_text(any{three}) == "majority of {1, 2, 3} with a lease of 750 ms");
+    BOOST_TEST(membership::rule_text(any{three}) == "majority of (1,2,3) with a lease of 750 ms");
 }
 
 BOOST_AUTO_TEST_CASE(a_lease_lasts_ten_seconds_at_most) {

@@ -178,7 +178,8 @@ BOOST_AUTO_TEST_CASE(a_wrong_text_is_told_where_and_why) {
         {"2 of (0, 1)",
          "1:7: unknown member: here a member is a number from 1 or a letter from a to z, found "
          "\"0\""},
-        {"2 of (4294967296, 1)", "1:7: this number is larger than 4294967295"},
+        {"2 of (18446744073709551616, 1)",
+         "1:7: this number is too large: an ID has 64 bits, and other numbers have 32"},
         {"2 of (a:65535, b)", "1:1: the weights of this list add up to more than 65535"},
         {"commit 2 of (a,b)", "1:18: expected \"elect\" and a rule, found the end of the text"},
         {"2 of (a,b,c,d)",

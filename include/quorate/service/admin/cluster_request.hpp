@@ -8,6 +8,7 @@
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/membership/configuration_text.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/text/addresses.hpp>
@@ -181,7 +182,7 @@ inline std::string refuse_zone(std::string_view text) {
 inline std::string refuse_system_syntax(std::string_view text) {
     threshold_tree tree;
     letter_names names;
-    auto const error = threshold_tree::parse(text, names, tree);
+    auto const error = threshold_tree::parse(membership::without_lease(text), names, tree);
     using enum tree_fault;
     bool const parses =
         error.fault == none || error.fault == unlawful || error.fault == undecidable;

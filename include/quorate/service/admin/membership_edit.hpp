@@ -328,11 +328,6 @@ private:
             if (std::find(next.begin(), next.end(), id) == next.end())
                 gone += (gone.empty() ? "" : ", ") + std::to_string(id.value);
         if (!gone.empty()) note_ = "these nodes become learners: " + gone;
-        // The steps of a plan show some types only by their name and their voters.
-        auto const text = system_text(wanted_.quorum);
-        auto const lease = membership::lease_text(quorums::lease_of(wanted_.quorum));
-        if (!is_majority(wanted_.quorum) && membership::rule_text(wanted_.quorum) != text + lease)
-            note_ += (note_.empty() ? "the new system is " : "; the new system is ") + text;
         return "";
     }
     /// An interrupted move is stored in the log, so the next leader completes or undoes it. It

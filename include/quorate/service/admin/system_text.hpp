@@ -26,30 +26,12 @@ namespace quorate::inline v1::service {
 
 using quorums::from_tree;
 using quorums::gates_of_system;
+using quorums::gates_text;
 using quorums::is_majority;
 using quorums::majority_of;
 using quorums::outer_thresholds;
 using quorums::system_gates;
-
-/// The text form of these gates, whose slots are indexes into `ids`.
-inline std::string gates_text(system_gates const& g, std::span<node_id const> ids) {
-    auto const text = [&](gate_tree const& rule) {
-        return quorate::to_text(rule, ids, letter_names{});
-    };
-    return g.commit == g.elect ? text(g.commit)
-                               : "commit " + text(g.commit) + " elect " + text(g.elect);
-}
-
-/// The system in the text form, without its lease. A type without gates is shown as
-/// "its_kind of (1,2,3)".
-template <class Quorum>
-std::string system_text(Quorum const& q) {
-    bool const is_plain = is_majority(q);
-    if (auto const g = gates_of_system(q); g && !is_plain) return gates_text(*g, g->members.ids());
-    std::string ids;
-    for (auto id : q.members()) ids += (ids.empty() ? "" : ",") + std::to_string(id.value);
-    return (is_plain ? "majority" : kind_of(q)) + " of (" + ids + ")";
-}
+using quorums::system_text;
 
 /// What a cluster with a sole voter waits for, if `is_member(node_id)` says who is a member.
 template <class Quorum, class IsMember>
@@ -74,11 +56,17 @@ template <class Quorum>
 std::string read_system(std::string_view text, Quorum& system, admin_hints const& hints = {}) {
     threshold_tree tree;
     letter_names names;
-    if (auto const error = threshold_tree::parse(text, names, tree)) return to_text(error, text);
+    auto const rule = membership::without_lease(text);
+    if (auto const error = threshold_tree::parse(rule, names, tree)) return to_text(error, rule);
     auto q = service::from_tree(tree, system);
     if (!q)
         return "this server's quorum type '" + std::string{std::string_view{Quorum::name}} +
                "' cannot express that system; the type is " + hints.quorum_choice;
+    auto const kept = membership::lease_text(quorums::lease_of(*q));
+    auto const named = text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
+    if (rule != text && named != std::string{rule} + kept)
+        return "this command cannot change the lease, and the cluster would run " +
+               membership::rule_text(*q) + "; leave the lease out";
     system = std::move(*q);
     return "";
 }

@@ -121,7 +121,7 @@ BOOST_AUTO_TEST_CASE(a_change_after_which_those_who_answer_do_not_decide_is_a_ri
     auto const both =
         service::missed_by(r, std::get<0>(quorate::membership::make_plan<terms>(r, wanted))).text;
     BOOST_TEST(both.starts_with(
-                   "nodes 2, 3 do not answer: without them, majority of {1, 2, 3} has no quorum"),
+                   "nodes 2, 3 do not answer: without them, majority of (1,2,3) has no quorum"),
                both);
     r.leads = false;
     BOOST_TEST(risk({{1}, {3}}) == "");  // only a leader knows who answers

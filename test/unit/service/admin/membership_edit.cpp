@@ -102,12 +102,6 @@ BOOST_AUTO_TEST_CASE(an_upgrade_takes_what_all_members_know) {
     BOOST_TEST(edit(now, {"UPGRADE"}).done);
 }
 
-BOOST_AUTO_TEST_CASE(new_weights_are_named) {
-    auto const now = report(quorate::weighted::of({{1, 1}, {2, 1}, {3, 1}}), 4);
-    BOOST_TEST(edit(now, {"SYSTEM", "3 of (1:2,2,3,4)"}).note ==
-               "the new system is 3 of (1:2, 2, 3, 4)");
-}
-
 BOOST_AUTO_TEST_CASE(a_majority_follows_its_voters) {
     auto const now = report(majority::of(1, 2, 3), 4);  // 4 learns
     auto const add = edit(now, {"ADD", "5", "h:5", "PRIORITY", "2"});

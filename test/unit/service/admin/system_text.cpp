@@ -1,9 +1,14 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <algorithm>
 #include <array>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <cstdint>
 #include <optional>
+#include <quorate/quorums/joint.hpp>
+#include <quorate/quorums/tie_break.hpp>
+#include <quorate/service/admin/cluster_request.hpp>
 #include <quorate/service/admin/system_text.hpp>
 #include <string>
 #include <string_view>
@@ -84,6 +89,44 @@ BOOST_AUTO_TEST_CASE(no_change_ends_a_lease_unnoticed) {
     quorate::one_of<majority, threshold_tree, leased<majority>> const held{now};
     BOOST_TEST(after("2 of (1, 2, 3)", held) == "majority of (1,2,3) leased");
     BOOST_TEST(after("3 of (1:2, 2, 3, 4)", held) == "refused");
+}
+
+BOOST_AUTO_TEST_CASE(logs_and_the_tool_print_one_text_that_reads_back) {
+    using namespace quorate;
+    auto const check = [](auto const& q) {
+        auto const logged = membership::rule_text(q);
+        BOOST_TEST(membership::without_lease(logged) == system_text(q));
+        BOOST_TEST(refuse_system_syntax(logged) == "", logged);
+        auto const tree = threshold_tree::of(system_text(q));
+        BOOST_TEST(system_text(tree) == system_text(q));
+        BOOST_REQUIRE(std::ranges::equal(tree.members(), q.members()));
+        for (std::uint64_t bits = 0; bits >> tree.members().size() == 0; ++bits)
+            for (auto const which : {question::commits, question::elects})
+                BOOST_TEST(quorums::decides(tree, which, slot_set{bits}) ==
+                           quorums::decides(q, which, slot_set{bits}));
+    };
+    auto const three = majority::of(1, 2, 3);
+    auto const other = majority::of(4, 5, 6);
+    check(three);
+    check(majority::of(1, std::uint64_t{1} << 40U, UINT64_MAX));
+    check(flexible::of({.commit = 2, .elect = 3}, 1, 2, 3, 4));
+    check(weighted::of({{1, 3}, {2, 1}, {3, 1}}));
+    check(sets::of({{1, 2}, {2, 3}, {1, 3}}));
+    check(tie_break::of(1, 2, 3, 4));
+    check(joint{three, other});
+    check(threshold_tree::of("2 of (1, 2, 3)"));
+    check(one_of<majority, threshold_tree>{threshold_tree::of("2 of (1, 1 of (2, 3))")});
+    check(leased{three, 750ms});
+}
+
+BOOST_AUTO_TEST_CASE(a_text_may_name_the_present_lease_or_have_the_former_braces) {
+    leased const now{majority::of(1), 750ms};
+    BOOST_TEST(after("majority of (1,2) with a lease of 750 ms\r\n", now) ==
+               "majority of (1,2) leased");
+    BOOST_TEST(after("majority of (1,2) with a lease of 75 ms", now) == "refused");
+    BOOST_TEST(after<majority>("majority of (1,2) with a lease of 750 ms") == "refused");
+    BOOST_TEST(after<majority>("majority of {1, 2, 3}") == "majority of (1,2,3)");
+    BOOST_TEST(after<majority>("majority of {1, 2, 3)") == "refused");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
