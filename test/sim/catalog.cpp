@@ -352,6 +352,27 @@ BOOST_AUTO_TEST_CASE(a_silent_host_counts_as_gone_only_when_its_replicas_are_rep
     }
 }
 
+// Host 4 comes in place of host 2, and group 3 is created before host 2 counts as dead.
+// (rule: autopilot-keeps-roles)
+BOOST_AUTO_TEST_CASE(a_group_that_was_created_while_a_server_was_silent_gets_its_witness) {
+    checked_fleet f{1, {.witnesses = only(3), .dead_after = seconds{7}}};
+    f.starts_at[4] += for_long;
+    BOOST_REQUIRE_MESSAGE(f.settle(), f.failure());
+    f.lose(2);
+    f.starts_at[4] = {};
+    f.run_for(seconds{3});
+    f.create(3);
+    f.await_requests();
+    auto const votes = [&](std::size_t n) {
+        auto const* const c = f.group(3).oracle().committed_configuration();
+        return c && !c->goal && has_host(c->now, n);
+    };
+    BOOST_REQUIRE(f.poll(seconds{2}, [&] { return votes(2); }));
+    f.await("the witness", [&] { return votes(3); });
+    BOOST_TEST((votes(1) && !votes(2) && votes(4)));
+    BOOST_TEST(f.finish() == "");
+}
+
 // (rule: catalog-passes-limits)
 BOOST_AUTO_TEST_CASE(full_hosts_record_a_destruction) {
     settled_fleet f{{.hosts = 3}};

@@ -244,7 +244,10 @@ private:
         to.listen(
             [](void* context, sim::witness::event const& e) {
                 auto& w = *static_cast<watched*>(context);
-                if (e.what < sim::witness::event::kind::sent) ++w.fleet->steps;
+                if (e.what < sim::witness::event::kind::sent) {
+                    ++w.fleet->steps;
+                    w.fleet->stores_.insert(w.oracle->at(e.node).store());
+                }
                 if (e.what == sim::witness::event::kind::staged) w.fleet->on_staged(w, e.node);
             },
             &(numbers[id] = {this, id, &to}));
@@ -280,7 +283,10 @@ private:
     }
     void on_change(watched& w, decision_rule const& before, sim::known_configuration const& next) {
         auto const& after = next.goal ? *next.goal : next.now;
-        std::string why = judge_shape(before, after, w.may_shrink);
+        bool const makes_way = makes_way_for_witness(before, after, [this](member_id m) {
+            return fates[m.id.value].was_gone || !stores_.contains(m.store);
+        });
+        std::string why = makes_way ? "" : judge_shape(before, after, w.may_shrink);
         ++reached[before == after                              ? "leaders moved"
                   : before.voters.size() < after.voters.size() ? "groups grown"
                   : after.voters.size() < before.voters.size() ? "groups shrunk"
@@ -341,6 +347,7 @@ private:
     std::size_t catalog_leader_ = 1;
     std::set<std::pair<cluster_id, log_id>> judged_;
     std::set<group_id> moving_;
+    std::set<incarnation> stores_;  ///< of all replicas that have ever existed
 };
 
 }  // namespace quorate_test::cataloged

@@ -107,6 +107,19 @@ inline bool can_grow_safely(decision_rule const& rule, true_hosts const& all, st
     return size <= servers.size() + witnesses;
 }
 
+/// Whether a witness takes the place of one server of a majority, and the servers are still most
+/// voters. `is_given_up(member_id)` must hold for that server.
+template <class Predicate>
+bool makes_way_for_witness(decision_rule const& before, decision_rule const& after,
+                           Predicate is_given_up) {
+    auto left = before.voters;
+    std::erase_if(left, [&](member_id m) { return has_host(after, m.id.value); });
+    auto const servers = std::ranges::count_if(after.voters, sim::is_server);
+    return left.size() == 1 && is_given_up(left.front()) && is_majority(before) &&
+           is_majority(after) && before.voters.size() == after.voters.size() &&
+           servers + 1 == std::ranges::count_if(before.voters, sim::is_server) &&
+           std::ssize(after.voters) < 2 * servers;
+}
 /// What is wrong with a change, whatever the state of the hosts.
 inline char const* judge_shape(decision_rule const& before, decision_rule const& after,
                                bool may_shrink) {

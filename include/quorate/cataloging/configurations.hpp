@@ -69,7 +69,13 @@ struct configurations {
             next = o.from ? renamed(now, {&moved, 1}) : std::nullopt;
         if (!next && quorums::is_majority(now)) next = quorums::majority_of(voters, now);
         if (!next) return std::nullopt;
-        return wanted_membership<Quorum>{std::move(members), std::move(*next), o.at};
+        wanted_membership<Quorum> wanted{std::move(members), std::move(*next), o.at};
+        // The leader cannot ask the dead server whether it supports a witness in its place. All
+        // programs with a catalog do, and the order names the store that the leader would ask for.
+        wanted.force = o.from && std::ranges::any_of(o.seats, [&](seat const& s) {
+                           return s.who.id == o.to && s.witness && s.who.store;
+                       });
+        return wanted;
     }
 
 private:

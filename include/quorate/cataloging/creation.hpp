@@ -33,7 +33,7 @@ struct host_supply {
             if (!h.is_active()) continue;
             ++(h.witness() ? witnesses : servers);
             if ((h.is_lost() || h.is_long_full) && !h.witness()) ++lost_servers;
-            if (!h.is_lost() && h.witness() && h.replicas + h.catalogs != 0) ++used_witnesses;
+            if (h.is_used_witness()) ++used_witnesses;
         }
         witnesses = std::max(witness_seats(wanted, servers, witnesses),
                              witness_seats(wanted, servers - lost_servers, used_witnesses));

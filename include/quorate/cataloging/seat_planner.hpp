@@ -312,6 +312,40 @@ private:
                    return h.witness() && can_take(id, h);
                }) == 0;
     }
+    /// Whether the servers are too few for the group, and a further witness would be a minority.
+    bool may_add_witness(std::vector<seat> const& seats) const {
+        auto const witnesses =
+            static_cast<std::size_t>(std::ranges::count_if(seats, &seat::witness));
+        return witnesses < host_supply{g_.all, g_.wanted_voters()}.witnesses &&
+               2 * witnesses + 1 < group_view::voters_in(seats);
+    }
+    /// The exception for a group with too few servers left (rule: autopilot-keeps-roles). The
+    /// witness makes an empty replica first; see `configurations::wanted_by`.
+    step give_to_witness(seat const& s) const {
+        auto const& old = host_of(s);
+        bool const is_given_up =
+            s.who.store == placeholder_of(s) || old.record.state == host_state::gone;
+        auto next = without(s);
+        if (!is_given_up || !(old.is_lost() || old.is_long_full) || s.witness || !s.votes ||
+            !is_majority() || !may_add_witness(next) ||
+            !std::ranges::all_of(seats_, [&](seat const& m) { return host_of(m).is_admitted; }))
+            return {};
+        auto const add = [&](bool needs_replica) {
+            return add_seats(g_, next, 1, [&](node_id id, host_view const& h) {
+                       return h.is_used_witness() && can_take(id, h) &&
+                              (!needs_replica || g_.empty_on(id));
+                   }) == 0;
+        };
+        if (!add(true))
+            return add(false) ? step::local({next.back().who.id}, {order_kind::prepare, g_.group})
+                              : step{};
+        next.back().who.store = g_.empty_on(next.back().who.id)->store;
+        if (s.priority != 0 && has_one_preferred()) prefer_least_used(g_.all, next);
+        auto moved = change(step_kind::repair, std::move(next), s.who.id,
+                            "has failed, and only a witness can take its place");
+        moved.what.from = s.who.id;
+        return moved;
+    }
     step replace_failed(seat const& s) const {
         if (awaits_operator(s))
             return {step_kind::obstacle, s.who.id,
@@ -323,11 +357,12 @@ private:
         bool const is_dead = g_.health_of(s) == seat_health::failed || host_of(s).is_long_full ||
                              host_of(s).witness() != s.witness;
         if (anywhere && is_majority() && is_dead) return anywhere;
+        if (auto next = give_to_witness(s)) return next;
         if (auto next = withdraw_preference(s)) return next;
         if (is_majority() && host_of(s).is_lost() && has_free_witness())
             return {step_kind::obstacle, s.who.id,
                     "is dead, and no other server can take its replica; add a server, or give its "
-                    "seat to a witness (doc/groups.md)"};
+                    "seat to a witness (doc/witnesses.md)"};
         if (auto const& h = host_of(s); h.responds() && h.is_full)
             return {step_kind::obstacle, s.who.id,
                     h.disk.missing() != 0
@@ -409,11 +444,7 @@ private:
         auto const vacant = g_.leader->vacant->size();
         auto const missing = g_.wanted_voters() - voters;
         auto const left = add(vacant != 0 && vacant < missing ? vacant : missing, false);
-        auto const witnesses =
-            static_cast<std::size_t>(std::ranges::count_if(next, &seat::witness));
-        if (left != 0 && witnesses < host_supply{g_.all, g_.wanted_voters()}.witnesses &&
-            2 * witnesses + 1 < group_view::voters_in(next) && all_respond())
-            add(1, true);
+        if (left != 0 && may_add_witness(next) && all_respond()) add(1, true);
         if (next.size() == seats_.size() && g_.all.is_calm && !g_.is_catalog())
             return {step_kind::obstacle,
                     {},

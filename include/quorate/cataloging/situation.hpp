@@ -63,6 +63,8 @@ struct host_view : host_condition {
     std::uint64_t outgoing = 0;
     std::vector<node_id> missing_links{};  ///< to hosts that respond
 
+    /// Whether it is a witness on which a group or the catalog relies already.
+    bool is_used_witness() const { return !is_lost() && witness() && replicas + catalogs != 0; }
     /// Whether it takes no replica, for another reason than a known lack of disk space.
     bool refuses_any_size() const {
         return (disk.is_known() ? lacks_memory : is_low) || (is_full && disk.missing() == 0);

@@ -64,6 +64,46 @@ BOOST_AUTO_TEST_CASE(a_witness_is_added_only_while_all_members_respond) {
     BOOST_TEST(s.planned().empty());
 }
 
+// (rule: autopilot-keeps-roles)
+BOOST_AUTO_TEST_CASE(a_witness_in_use_gets_the_seat_of_a_server_that_never_had_a_replica) {
+    scene s{"abwc", {1, 2, 4}};
+    s.wipe(2);
+    s.on(1).seats[1].who.store = placeholder_of(s.on(1).seats[1]);
+    s.host(2).health = host_health::dead;
+    BOOST_TEST((s.next().kind == step_kind::obstacle));
+    s.host(3).replicas = 1;
+    BOOST_TEST(s.orders(order_kind::prepare, 3));
+    s.add(3);
+    BOOST_REQUIRE(s.planned() == (ids{1, 3, 4}));
+    auto const wanted = formats::wanted_by(s.next().what, any_system{majority::of(1, 2, 4)});
+    BOOST_TEST((wanted && wanted->force && wanted->quorum == any_system{majority::of(1, 3, 4)}));
+    s.host(2).health = host_health::silent;
+    BOOST_TEST(s.planned().empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_server_with_a_replica_makes_way_for_a_witness_only_when_it_is_gone) {
+    auto const planned_in = [](char const* zones, host_state state, auto change) {
+        scene s{zones, {1, 2, 4}};
+        s.host(2).health = host_health::dead;
+        s.host(2).record.state = state;
+        s.host(3).replicas = 1;
+        s.add(3);
+        change(s);
+        return s.planned();
+    };
+    auto const nothing = [](scene&) {};
+    auto const gone = host_state::gone;
+    BOOST_TEST(planned_in("abwc", host_state::active, nothing).empty());
+    BOOST_TEST(planned_in("abwc", gone, nothing) == (ids{1, 3, 4}));
+    BOOST_TEST(planned_in("abwcb", gone, nothing) == (ids{1, 4, 5}));
+    BOOST_TEST(planned_in("abwcb", gone, [](scene& s) {
+                   s.host(5).health = host_health::starting;
+               }).empty());
+    BOOST_TEST(planned_in("abwc", gone, [](scene& s) {
+                   s.use_thresholds({1, 2, 4}, {2, 3});
+               }).empty());
+}
+
 // (rule: autopilot-leaves-lost-quorums)
 BOOST_AUTO_TEST_CASE(a_group_without_a_quorum_is_reported_and_not_changed) {
     scene s{"-----"};
