@@ -12,6 +12,7 @@
 #include <quorate/membership/configuration.hpp>
 #include <quorate/peer_identity.hpp>
 #include <quorate/types.hpp>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -27,6 +28,15 @@ inline offline_data offline_data_of(recovered_log const& log, restore_record con
     bool const is_restored = record.origin != 0 && record.cluster == log.identity.cluster;
     if (is_lone) return is_restored ? offline_data::restored : offline_data::recovered;
     return is_restored && record.is_discarded(log) ? offline_data::discarded : offline_data::none;
+}
+
+/// For a log that `is_unstarted`: makes the record of its recovery, unless it has a record already.
+/// Returns whether it did.
+inline bool record_recovery(recovered_log const& log, restore_record& record) {
+    auto const& all = log.configurations;
+    if (record.cluster == log.identity.cluster || all.size() < 2) return false;
+    record = {log.identity.cluster, 0, string_of(all[all.size() - 2].payload.view())};
+    return true;
 }
 
 /// What a server with an automatic start knows about its cluster, besides its log. Used on the
@@ -53,14 +63,16 @@ public:
         bool const is_known = job.reopens && record_.cluster == store.cluster;
         if (!is_known)
             record_ = job.record.cluster == store.cluster ? job.record : restore_record{};
+        must_retry_ = job.has_failed;
         // Recovered data equals no other server's.
         choice.set_origin(job.found == offline_data::recovered ? store.store.low | 1U
                                                                : record_.origin);
     }
     /// This server belongs to `cluster`, of which a member announces `origin`.
     [[gnu::cold]] void learn_origin(cluster_id cluster, std::uint64_t origin) {
-        if (origin == 0 || record_.cluster == cluster) return;
-        record_ = {cluster, origin};
+        if (origin == 0 || (record_.cluster == cluster && record_.origin != 0)) return;
+        if (record_.cluster != cluster) record_ = {cluster};
+        record_.origin = origin;
         choice.set_origin(origin);
         is_unsaved_ = true;
     }
@@ -72,7 +84,8 @@ public:
     template <class Quorum>
     [[gnu::cold]] void follow(membership::configuration<Quorum> const& c,
                               membership::configuration<Quorum> const* before, member_id self) {
-        if (record_.former.empty()) return;
+        if (record_.former.empty() || precedes_recovery(c.era)) return;
+        if (before && precedes_recovery(before->era)) before = nullptr;
         bool const is_alone =
             (*c.current.sole_voter || c.current.held().size() == 1) && c.current.is_voter(self);
         if (is_alone && (!before || before->current.quorum == c.current.quorum)) return;
@@ -114,6 +127,13 @@ public:
     bool is_news(std::string const& text) { return std::exchange(told_, text) != text; }
 
 private:
+    /// A recovered log still has the configurations of the lost cluster. Without a level they name
+    /// no cluster, but then the autopilot cannot act either.
+    bool precedes_recovery(membership::era const& e) const {
+        return e.cluster != record_.cluster &&
+               membership::era_of(std::as_bytes(std::span{record_.former})).cluster;
+    }
+
     restore_record record_;
     bool is_unsaved_ = false;
     bool must_retry_ = false;

@@ -261,9 +261,10 @@ private:
                     return job.record.read(types.restore_file(), a.log.identity.store);
                 });
         if (a.unusable) return false;
-        if (job.may_ask && !job.reopens)
-            job.found = offline_data_of(a.log, job.record,
-                                        is_unstarted<quorum>(a.log, Policies::terms::name));
+        bool const is_lone = !job.reopens && is_unstarted<quorum>(a.log, Policies::terms::name);
+        if (job.may_ask && !job.reopens) job.found = offline_data_of(a.log, job.record, is_lone);
+        // Once the node has led, its log no longer shows the recovery.
+        if (is_lone && record_recovery(a.log, job.record)) write_record(types);
         if (job.record.is_discarded(a.log)) given_up = job.record.cluster;
         return job.found == offline_data::none;
     }

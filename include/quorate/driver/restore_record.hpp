@@ -20,12 +20,13 @@
 namespace quorate::inline v1::driver {
 
 /// From which backup a cluster was restored (doc/formats/wal.md). A restore writes it, and the
-/// other members copy `origin` from their peers. Earlier releases ignore the file.
+/// other members copy `origin` from their peers. A recovered server writes it at its first start,
+/// without an origin. Earlier releases ignore the file.
 struct restore_record {
     cluster_id cluster{};
     std::uint64_t origin = 0;  ///< see `affiliation`
-    /// The backup's configuration entry, until the quorum system changes for the first time
-    /// (rule: voters-return-once).
+    /// The configuration entry of the backup or the lost cluster, until the quorum system changes
+    /// for the first time (rule: voters-return-once).
     std::string former{};
 
     /// Whether this log has given up its restored state to join another cluster, and is empty.

@@ -14,7 +14,8 @@
 #include <string>
 #include <vector>
 
-/// How the only voter of a restored cluster gets the others back (rule: voters-return-once).
+/// How the only voter of a restored cluster gets the others back (rule: voters-return-once). A
+/// recovered cluster counts as restored, and its last configuration as the backup's.
 namespace quorate::inline v1::piloting {
 
 /// Whether the backup's quorum system is meant for the servers that there are now.
@@ -97,8 +98,8 @@ inline std::optional<change> return_voters(situation const& s, autopilot_options
     c.needs_warning = owed.members.empty();
     c.lent_votes = owed.lent_votes;
     c.reason = codecs::concat(
-        {"give the restored cluster the quorum system of ",
-         owed.members.empty() ? "the list, since the backup's does not fit: " : "its backup: ",
+        {owed.members.empty() ? "set the list's quorum system, since the former one does not fit: "
+                              : "set the former quorum system again: ",
          owed.text});
     return c;
 }
@@ -113,7 +114,8 @@ inline std::string awaited_voters_text(situation const& s, autopilot_options con
             missing.push_back(id);
     if (missing.empty()) return "";
     return codecs::concat(
-        {"the restored cluster has one voter until the servers ", membership::ids_text(missing),
+        {"the restored or recovered cluster has one voter until the servers ",
+         membership::ids_text(missing),
          " work; if they are gone for good, choose other voters with `quoratectl system`"});
 }
 

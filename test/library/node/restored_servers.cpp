@@ -113,6 +113,15 @@ struct servers : belongings, cluster {
             restored[id] = r;
         }
     }
+    /// Empties the other servers.
+    void recover(std::uint64_t survivor) {
+        for (std::uint64_t const id : {1U, 2U, 3U})
+            if (id != survivor) erase({id});
+        kill({survivor});
+        BOOST_REQUIRE(!quorate::recover_from_lost_quorum<test_policies>(
+                           {&disk(survivor)}, {survivor}, majority::of(survivor), {draw(), draw()})
+                           .second);
+    }
 
     quorate::node_status status(std::uint64_t id) { return (*this)[id].status(); }
     bool all_are_ready() {
@@ -214,7 +223,7 @@ BOOST_FIXTURE_TEST_CASE(the_first_server_serves_before_the_others_start, servers
     BOOST_REQUIRE(all_are_ready());
     add(1);
     compact_and_restart({1});
-    BOOST_TEST(until([&] { return pilots[1]->status().text.starts_with("the restored cluster"); }));
+    BOOST_TEST(until([&] { return pilots[1]->status().text.starts_with("the restored or"); }));
     BOOST_TEST(until([&] { return pilots[1]->status().needs_operator; }));
     launch({2, 3});
     BOOST_REQUIRE(becomes(all_vote));
@@ -351,6 +360,37 @@ BOOST_FIXTURE_TEST_CASE(the_voters_of_the_backup_return_with_their_witness, serv
     restore({1, 2, 4});
     launch({1, 2, 3, 4});
     BOOST_TEST(becomes(before));
+}
+
+BOOST_FIXTURE_TEST_CASE(the_voters_return_after_a_recovery_or_an_operator_is_called, servers) {
+    launch({1, 2, 3});
+    BOOST_REQUIRE(becomes(all_vote));
+    add(42);
+    for (bool const compacts : {false, true}) {
+        recover(3);
+        launch({3, 1});
+        BOOST_REQUIRE(becomes("majority of {3}, spares {1}"));
+        BOOST_TEST(until([&] { return pilots[3]->status().needs_operator; }));
+        if (compacts) compact_and_restart({3});
+        kill({3});
+        launch({3, 2});
+        BOOST_REQUIRE(becomes(all_vote));
+        BOOST_TEST(read(2) == 42);
+    }
+}
+
+BOOST_FIXTURE_TEST_CASE(a_choice_after_a_recovery_stays, servers) {
+    launch({1, 2, 3});
+    BOOST_REQUIRE(becomes(all_vote));
+    recover(3);
+    launch({3, 1});
+    BOOST_REQUIRE(becomes("majority of {3}, spares {1}"));
+    choose(majority::of(1, 3));
+    choose(majority::of(3));
+    kill({3});
+    launch({3, 2});
+    pass(5s);
+    BOOST_TEST(status(3).configuration == "majority of {3}, spares {1, 2}");
 }
 
 BOOST_FIXTURE_TEST_CASE(the_voters_do_not_return_against_a_later_choice, servers) {

@@ -37,9 +37,10 @@ inline constexpr char const* no_first_quorum =
 inline std::string further_nodes_text(process_options const& o, program_names const& names,
                                       bool has_rule = false) {
     if (o.starts_automatically())
-        return "Start each further server with its usual command and an empty directory. The "
-               "autopilot admits it\nas a spare, and " +
-               names.tool + (has_rule ? " promote" : " system") + " gives it a vote.\n";
+        return "Start each further server with its usual command and an empty directory. Once all "
+               "voters run, the\nautopilot sets the old quorum system again, or that of the list "
+               "if the members differ. If voters\nare gone for good, choose others with " +
+               names.tool + (has_rule ? " rule" : " system") + ".\n";
     return "Start each further node with " + names.program + " --join, and add it with " +
            names.tool + " add.\n";
 }

@@ -47,6 +47,7 @@ int recover_command(process_options const& o, program_names const& names,
             "%snext: start this node without --recover-lost-quorum. Wipe the directories of all "
             "other members.\n%s",
             text.c_str(), further_nodes_text(o, names, has_rule).c_str());
+        if (o.starts_automatically()) return 0;
         std::fputs(
             first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view(),
                                                       has_rule, needs_sole_voter(alone, o.id))
