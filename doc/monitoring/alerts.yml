@@ -322,6 +322,14 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: the catalog is {{ $labels.phase }}, so nothing is repaired; run quoratectl autopilot"
+      # Remedy: Both sides may serve the same group numbers. The hosts' logs name the other side;
+      # [keep one](groups_operation.md#two-catalogs).
+      - alert: QuorateTwoCatalogs
+        expr: max by (job) (quorate_catalog_foreign_hosts) > 0
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }}: {{ $value }} hosts obey another catalog, and may serve other data; keep one side"
       # Remedy: `quoratectl autopilot` names the host or the groups, and what to do.
       - alert: QuorateCatalogWaits
         expr: max by (job, phase) (quorate_catalog_phase{phase=~"joining|surveying|paused|waiting"}) == 1

@@ -6,7 +6,11 @@
 #include <algorithm>
 #include <map>
 #include <quorate/cataloging/messages.hpp>
+#include <quorate/codecs/concat.hpp>
+#include <quorate/node/start.hpp>
 #include <set>
+#include <string>
+#include <vector>
 
 namespace quorate::inline v1::cataloging {
 
@@ -16,13 +20,33 @@ inline bool are_rivals(catalog_id const& a, catalog_id const& b) {
            !b.replaces.contains(a.uuid);
 }
 
+inline std::string list_entry(first_member const& h) {
+    return codecs::concat({" ", h.id.value, "=", h.address, " "});
+}
+inline void add_list(claim& c, std::vector<first_member> const& list) {
+    for (auto const& h : list) c.hosts[claim::list_mark] += list_entry(h);
+}
+/// Whether all hosts of `list` obey `own`, and the claim's sender lists them too. Otherwise two
+/// catalogs that list each other's hosts would both yield.
+inline bool shares_list(binding const& own, std::vector<first_member> const& list, claim const& c) {
+    auto const theirs = c.hosts.find(claim::list_mark);
+    return !list.empty() && theirs != c.hosts.end() &&
+           std::ranges::all_of(list, [&](first_member const& h) {
+               return own.hosts.contains(h.id) &&
+                      theirs->second.find(list_entry(h)) != std::string::npos;
+           });
+}
+
 /// Whether this claim shows that `own` is a second catalog, whose host must stop serving
 /// (rule: second-catalogs-yield). The founder decides, and the other hosts follow.
-inline bool must_yield(binding const& own, bool is_restored, node_id from, claim const& c) {
+inline bool must_yield(binding const& own, bool is_restored, node_id from, claim const& c,
+                       std::vector<first_member> const& list = {}) {
     if (own.hosts.contains(from)) return c.has_yielded && c.catalog.uuid == own.catalog.uuid;
+    if (!own.is_on_probation() || !are_rivals(own.catalog, c.catalog)) return false;
     // Hosts without a leader may be all that is left of the service that a restore replaces.
-    return own.is_on_probation() && are_rivals(own.catalog, c.catalog) &&
-           (c.has_leader || !is_restored) && std::ranges::includes(c.hosts, own.hosts);
+    if (std::ranges::includes(c.hosts, own.hosts)) return c.has_leader || !is_restored;
+    // A retired host may have been given the list of the service that has replaced its own.
+    return c.has_leader && !is_restored && shares_list(own, list, c);
 }
 
 /// The hosts of other catalogs that a host has heard lately. Pure.
@@ -38,6 +62,7 @@ public:
         std::erase_if(hosts_, [&](auto const& each) { return each.second < time; });
     }
 
+    bool empty() const { return hosts_.empty(); }
     bool contains(node_id id) const { return hosts_.contains(id); }
     std::set<node_id> ids() const {
         std::set<node_id> all;

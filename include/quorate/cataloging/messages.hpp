@@ -234,12 +234,15 @@ struct answer {
     reply what{};
 };
 
-/// From a host that has met a host of another catalog.
+/// From a host that has met a host of another catalog, or a listed host that its catalog lacks.
 struct claim {
     catalog_id catalog{};
     address_map hosts{};  ///< that have obeyed this catalog; empty if they are left out
     bool has_leader = false;
     bool has_yielded = false;
+
+    /// Under this key, `hosts` has the sender's list as a text, which earlier releases ignore.
+    static constexpr node_id list_mark{};
 };
 /// From a host that has restored a share of a backup, before its report to a founder.
 struct restored_share {

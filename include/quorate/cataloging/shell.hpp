@@ -109,7 +109,9 @@ public:
     /// May be called from any thread.
     catalog_status status() const {
         std::lock_guard const lock{status_guard_};
-        return status_;
+        auto s = status_;
+        s.foreign_hosts = shown_foreign_;
+        return s;
     }
     void submit(std::uint64_t id, request r, reply_operation op) {
         if (member_) begin(id, std::move(r), {std::move(op)});
@@ -330,7 +332,8 @@ private:
                                  "directory and its --found list"}),
                  true});
         }
-        if (!member_->may_yield() || !must_yield(own, member_->manifest().has_value(), from, c))
+        if (!member_->may_yield() ||
+            !must_yield(own, member_->manifest().has_value(), from, c, options_.hosts))
             return;
         auto const paused = replicas_.pause();
         if (has_closed_thread_) return;
@@ -340,22 +343,36 @@ private:
         claim_at_ = {};
         show_own_status();
     }
-    /// While two catalogs are linked, each host tells all others which one it obeys.
+    /// While two catalogs are linked, each host tells all others which one it obeys. It always
+    /// tells the listed hosts that its catalog lacks, because no other message would reach them.
     void send_claims() {
         if (now() < claim_at_) return;
         claim_at_ = now() + times_.election;
         foreign_.forget_before(now() - times_.silence());
         auto const foreign = foreign_.ids();
-        host().over->set_foreign(foreign);
+        show_foreign(foreign);
         auto const& own = member_->bound();
-        if (foreign.empty() && !own.has_yielded()) return;
         claim const brief{.catalog = own.catalog, .has_yielded = own.has_yielded()};
+        if (foreign.empty() && !own.has_yielded()) {
+            for (auto const& h : options_.hosts)
+                if (!own.hosts.empty() && !own.hosts.contains(h.id) && h.id != self())
+                    out_.messages.emplace_back(h.id, brief);
+            return;
+        }
         claim full{own.catalog, own.hosts, static_cast<bool>(member_->leader())};
         if (controller_) controller_->add_recorded_hosts(full.hosts);
+        add_list(full, options_.hosts);
         for (auto const& [id, l] : host().over->table().all())
             if (l.is_up())
                 out_.messages.emplace_back(
                     id, foreign.contains(id) && !own.has_yielded() ? full : brief);
+    }
+    void show_foreign(std::set<node_id> const& foreign) {
+        host().over->set_foreign(foreign);
+        for (auto const id : foreign)
+            if (controller_) controller_->on_search(id, {});  // it reports those that it polls
+        std::lock_guard const lock{status_guard_};
+        shown_foreign_.assign(foreign.begin(), foreign.end());
     }
     /// Warns once if the service has outgrown its list.
     void check_list() {
@@ -388,7 +405,7 @@ private:
         if (referred.leader) all[referred.leader] = referred.address;
         auto const retired = retired_list();
         for (auto const& h : options_.hosts)
-            if (is_lost || !retired.empty()) all.emplace(h.id, h.address);
+            if (is_lost || !retired.empty() || !foreign_.empty()) all.emplace(h.id, h.address);
         for (auto const& each : all)
             if (each.first != self() && (is_lost || each.first == referred.leader))
                 out_.messages.emplace_back(
@@ -654,6 +671,7 @@ private:
         if (!result.error && awaits_replica(at->second.created)) return created_.push_back(id);
         auto c = std::move(callers_.extract(at).mapped());
         if (founding_ && founding_->id == id) end_founding();
+        result.status.foreign_hosts = shown_foreign_;
         if (c.op) return driver::complete(c.op, error_code{}, std::move(result));
         if (!result.error && !c.created && result.remaining == 0)
             result.error = {errc::wrong_group, "the catalog has no such group; check its number"};
@@ -698,6 +716,7 @@ private:
 
     mutable std::mutex status_guard_;
     catalog_status status_;
+    std::vector<node_id> shown_foreign_;  ///< changed under `status_guard_`
 };
 
 template <class Policies>

@@ -173,6 +173,9 @@ struct catalog_status {
     codecs::field_of_0_3<bool> has_margins{};
     /// The phase is `waiting`, and the autopilot has done all that it can. `text` has the remedy.
     codecs::field_of_0_3<bool> needs_operator{};
+    /// The hosts of another catalog that this host has heard in the last three election timeouts,
+    /// ascending. Unlike the other fields, it is not from the leader.
+    codecs::unencoded<std::vector<node_id>> foreign_hosts{};
 };
 
 }  // namespace quorate::inline v1

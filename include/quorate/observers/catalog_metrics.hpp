@@ -99,6 +99,9 @@ inline void put_catalog(exposition& out, catalog_status const& now) {
     for (auto const phase :
          {joining, leaderless, surveying, paused, halted, working, waiting, settled})
         out.sample(now.phase == phase, {{"phase", to_string(phase)}});
+    out.gauge("quorate_catalog_foreign_hosts",
+              "Number of hosts of another catalog that this host hears.",
+              std::uint64_t{now.foreign_hosts->size()});
     if (!now.is_complete) return;
     put_catalog_groups(out, now.groups);
     put_catalog_hosts(out, now);

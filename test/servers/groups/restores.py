@@ -54,6 +54,11 @@ def await_text(server: Server, text: str) -> None:
     until(f"{server} to report '{text}'", lambda: text in str(server.get("/v1/catalog")))
 
 
+def await_foreign(server: Server, *hosts: int) -> None:
+    until(f"{server} to hear the foreign hosts {hosts}",
+          lambda: server.get("/v1/catalog")["foreign_hosts"] == list(hosts))
+
+
 def serves(server: Server) -> bool:
     return server.ask("/ready")[0] == 200 or any(
         server.ask(f"/v1/groups/{group}/queries/get", {"key": "saved"})[0] == 200 for group in ALL)
@@ -174,9 +179,40 @@ def wiped_list(trial: Trial) -> None:
         await_text(server, "this host serves nothing")
 
 
+def new_list(trial: Trial) -> None:
+    """Hosts 1 to 3 get the list of host 4, which has founded a catalog with it meanwhile."""
+    trial.cluster.add_flags("--election-timeout", 500, "--stable-after", 600, "--create", trial.all)
+    old, new = trial.cluster.select([1, 2, 3]), trial.servers[4]
+    for server in old:
+        server.start("--found", trial.cluster.members(1, 2, 3)).await_open()
+    await_placement(old[0], GROUPS, replicas=3, hosts=3)
+    write(trial, "saved", 1, 2, 3)
+    kill(trial, 1, 2, 3)
+    trial.cluster.add_flags("--found", new.member())
+    new.start().await_ready()
+
+    start(trial, 1)  # alone, it is like a retired host
+    await_foreign(new, 1)
+    await_foreign(old[0], 4)
+    await_text(new, "host 1 obeys another catalog")
+    in_parallel([new], [(group, "new") for group in ALL], put)
+    expect(serves(new) and "\nquorate_catalog_foreign_hosts 1\n" in new.get("/metrics"), "no alert")
+
+    start(trial, 2, 3)
+    await_text(new, "this host serves nothing")
+    until("its replicas to stop", lambda: not serves(new))
+    expect(new.status()["groups"] == GROUPS, "it has deleted replicas")
+    in_parallel(old, trial.writes, check)
+    new.wipe()
+    start(trial, 4)
+    await_placement(new, GROUPS, replicas=3, hosts=4)
+    for server in trial.cluster:
+        await_foreign(server)
+
+
 def main() -> None:
     parts = {p.__name__: p for p in (missing_share, accepted_mix, second_restores, second_catalog,
-                                     wiped_list)}
+                                     wiped_list, new_list)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")

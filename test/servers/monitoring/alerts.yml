@@ -451,7 +451,16 @@ tests:
       - {series: 'quorate_catalog_groups_in_trouble{job="quorate-3", trouble="degraded"}', values: '9x70'}
       - {series: 'quorate_catalog_weakened_groups{job="quorate-2"}', values: '4x70'}
       - {series: 'quorate_catalog_weakened_groups{job="quorate-3"}', values: '9x30 0x40'}
+      - {series: 'quorate_catalog_foreign_hosts{job="quorate-2", instance="a"}', values: '0x9 3x60'}
+      - {series: 'quorate_catalog_foreign_hosts{job="quorate-2", instance="b"}', values: '0x70'}
+      - {series: 'quorate_catalog_foreign_hosts{job="quorate-3"}', values: '0x9 1 0x59'}
     alert_rule_test:
+      - {eval_time: 11m, alertname: QuorateTwoCatalogs}
+      - eval_time: 13m
+        alertname: QuorateTwoCatalogs
+        exp_alerts:
+          - exp_labels: {job: quorate-2, severity: page}
+            exp_annotations: {summary: "quorate-2: 3 hosts obey another catalog, and may serve other data; keep one side"}
       - {eval_time: 25m, alertname: QuorateGroupsWeakened}
       - eval_time: 65m
         alertname: QuorateGroupsWeakened

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <quorate/cataloging/foreign_hosts.hpp>
 #include <string>
+#include <vector>
 #include "scene.hpp"
 
 // (rule: second-catalogs-yield)
@@ -20,10 +21,11 @@ address_map addresses(ids const& hosts) {
 struct two_catalogs {
     binding own{.catalog = {{2, 2}}, .hosts = addresses({1, 2})};
     claim other{{{1, 1}}, addresses({1, 2, 3, 4}), true};
+    std::vector<first_member> list{{{1}, "h:1"}, {{2}, "h:2"}};
 
     two_catalogs() { own.suspended[binding::probation_mark] = {}; }
     bool yields_to(std::uint64_t host, bool is_restored = false) const {
-        return cataloging::must_yield(own, is_restored, {host}, other);
+        return cataloging::must_yield(own, is_restored, {host}, other, list);
     }
 };
 
@@ -39,6 +41,44 @@ BOOST_FIXTURE_TEST_CASE(a_catalog_yields_only_to_one_that_had_all_its_hosts, two
 BOOST_FIXTURE_TEST_CASE(a_host_without_a_leader_stops_no_restore, two_catalogs) {
     other.has_leader = false;
     BOOST_TEST((yields_to(3) && !yields_to(3, true)));
+}
+
+/// The other catalog has never had the hosts 1 and 2, but its hosts list them.
+struct shared_list : two_catalogs {
+    shared_list() { claim_with(list); }
+    void claim_with(std::vector<first_member> const& theirs) {
+        other.hosts = addresses({3, 4});
+        add_list(other, theirs);
+        host_message received;
+        BOOST_REQUIRE(decode_message(encode_message(other), received));
+        other = std::get<claim>(received);
+    }
+};
+
+BOOST_FIXTURE_TEST_CASE(a_catalog_yields_to_hosts_that_list_its_founders, shared_list) {
+    BOOST_TEST(yields_to(3));
+    own.hosts = addresses({1, 2, 5});
+    BOOST_TEST(yields_to(3));
+    claim_with({{{1}, "h:1"}, {{2}, "h:22"}});
+    BOOST_TEST(!yields_to(3));
+    claim_with({{{1}, "h:1"}});
+    BOOST_TEST(!yields_to(3));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_retired_host_with_the_new_list_stops_no_service, shared_list) {
+    BOOST_TEST(!yields_to(3, true));
+    other.has_leader = false;
+    BOOST_TEST(!yields_to(3));
+    other.has_leader = true;
+    own.suspended.clear();
+    BOOST_TEST(!yields_to(3));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_catalog_does_not_yield_to_the_hosts_that_it_lists, shared_list) {
+    list = {{{3}, "h:3"}, {{4}, "h:4"}};
+    BOOST_TEST(!yields_to(3));
+    claim_with(list);
+    BOOST_TEST(!yields_to(3));
 }
 
 BOOST_FIXTURE_TEST_CASE(without_probation_a_host_follows_only_its_own_catalog, two_catalogs) {

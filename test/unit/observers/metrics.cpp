@@ -386,6 +386,8 @@ BOOST_AUTO_TEST_CASE(a_catalog_exports_only_current_figures) {
     BOOST_TEST(!has("quorate"));
     now.phase = catalog_phase::waiting;
     BOOST_TEST((has("{phase=\"waiting\"} 1\n") && !has("quorate_catalog_hosts")));
+    now.foreign_hosts->push_back({7});
+    BOOST_TEST(has("\nquorate_catalog_foreign_hosts 1\n"));
     now.is_complete = true;
     BOOST_TEST(has("quorate_catalog_hosts{health=\"silent\"} 1\n"));
     BOOST_TEST(!has("missing_bytes"));

@@ -118,6 +118,8 @@ struct catalog_overview {
     std::vector<group_note> moves{}, troubles{};
     /// Waiting does not help; `text` has the remedy.
     flag needs_operator{};
+    /// The IDs of the hosts of another catalog that the answering host hears.
+    std::optional<std::vector<std::uint64_t>> foreign_hosts{};
 };
 
 }  // namespace quorate::inline v1::service::payloads

@@ -55,6 +55,8 @@ inline payloads::catalog_overview to_message(catalog_status const& s) {
                            to_string(h.health), ms(h.silent_for), h.witness, h.is_full,
                            h.has_catalog, h.replicas, h.stored, h.leaders, h.needed_by,
                            if_known(h.sole_copies), space_message(h, s)});
+    auto& foreign = m.foreign_hosts.emplace();
+    for (auto const id : *s.foreign_hosts) foreign.push_back(id.value);
     for (auto const& z : s.zones) m.zones.push_back({z.name, z.needed_by, if_known(z.sole_copies)});
     for (auto const& n : s.moves) m.moves.push_back({number_or_null(n.group.value), n.text});
     for (auto const& n : s.troubles) m.troubles.push_back({number_or_null(n.group.value), n.text});
