@@ -93,10 +93,11 @@ set(parts library/crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/
     unit/codecs/field_filter.cpp unit/driver/machine/applier.cpp unit/machines/adapted.cpp
     unit/machines/staged_folder.cpp unit/testing/machine_forms.cpp)
 set(autopilot unit/driver/automatic_start.cpp unit/piloting/decision.cpp unit/piloting/monitor.cpp
-    unit/piloting/pilot.cpp unit/piloting/seat_search.cpp unit/quorums/renaming.cpp)
+    unit/piloting/pilot.cpp unit/piloting/seat_search.cpp unit/quorums/renaming.cpp
+    unit/driver/cluster_search.cpp)
 set(catalog unit/cataloging/backup.cpp unit/cataloging/creation.cpp unit/cataloging/decision.cpp
     unit/cataloging/records.cpp unit/cataloging/scheduler.cpp unit/cataloging/seat_planner.cpp
-    unit/cataloging/survey.cpp)
+    unit/cataloging/survey.cpp unit/cataloging/foreign_hosts.cpp)
 set(raw library/raw/identity.cpp library/raw/imports.cpp library/raw/requests.cpp
     library/raw/storage.cpp)
 with_bugs_by_group(noticing autopilot catalog nodes parts raw simulated sockets)
