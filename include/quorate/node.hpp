@@ -363,7 +363,7 @@ public:
             ask<driver::requests::report<quorum>>(), token);
     }
 
-    /// Hands leadership to the voter `to`, or (none) to the voter that holds most of the log.
+    /// Hands leadership to the voter `to`, or (none) to the best one (doc/membership.md).
     /// Meanwhile writes are rejected with transfer_in_progress: otherwise they could overtake the
     /// target for ever. If `to` is the leader itself, nothing happens.
     ///
@@ -377,7 +377,7 @@ public:
                                                          to);
     }
 
-    /// Stops the node. A leader first hands over to the voter that holds most of the log; otherwise
+    /// Stops the node. A leader first hands over to the best voter; otherwise
     /// the others would wait for an election. It waits `options::core.election_timeout` at most for
     /// that: so long takes the last node of a cluster that is stopped. Then all operations end
     /// (writes that stand in a log as outcome_unknown, the rest as not_running), and store and

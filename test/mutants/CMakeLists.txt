@@ -67,7 +67,8 @@ set(sockets library/net/dead_ways.cpp library/net/http_port.cpp library/net/name
     unit/service/machine/watch_schedule.cpp unit/service/process/serve_flags.cpp
     unit/service/stream/conversation.cpp unit/json.cpp)
 set(parts library/crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raft.cpp
-    unit/core/fallback.cpp unit/core/rest.cpp unit/core/witness.cpp unit/driver/apply_lag.cpp
+    unit/core/fallback.cpp unit/core/rest.cpp unit/core/snapshot_progress.cpp
+    unit/core/witness.cpp unit/driver/apply_lag.cpp
     unit/driver/bootstrapping.cpp unit/driver/dial_list.cpp unit/driver/store_lane.cpp
     unit/driver/snapshots/snapshot_receiver.cpp unit/driver/snapshots/snapshot_schedule.cpp
     unit/driver/snapshots/snapshot_sender.cpp unit/driver/snapshots/snapshot_shelf.cpp

@@ -175,20 +175,6 @@ member_id furthest_behind(state<Rules> const& s, leader const& l,
     return least.second;
 }
 
-/// See raft::note_queued_snapshots(). The time in a queue does not count toward a standstill. It is
-/// not progress either, or a transfer that always fails could keep a change going forever
-/// (rule: waiting-is-not-a-timeout).
-template <class Rules, class F>
-void note_queued_snapshots(state<Rules>& s, F is_queued) {
-    auto* const l = std::get_if<leader>(&s.office);
-    for (std::size_t at = 0; l && at < l->peers.size(); ++at) {
-        auto& r = l->peers[at].receives;
-        if (!r.at) continue;
-        if (r.queued_at < s.now) r.moved = std::min(s.now, r.moved + (s.now - r.queued_at));
-        r.queued_at = is_queued(s.voters.members()[at].id) ? s.now : instant::max();
-    }
-}
-
 /// How far the new voters of a change are.
 enum class learning : std::uint8_t {
     goes_on,  ///< wait
@@ -216,7 +202,7 @@ learning look_at_new_voters(state<Rules>& s, leader& l,
         // One that receives a snapshot gets on, too, and so does one that waits for its turn
         // (rule: receiving-is-progress).
         if (p.mode == peer_mode::snapshot && p.reachable() != reachability::no)
-            for (peer const& other : l.peers) k.moved = std::max(k.moved, other.receives.moved);
+            k.moved = std::max(k.moved, k.received);
     });
     if (k.held < held) k.moved = s.now;
     k.held = held;
@@ -224,7 +210,10 @@ learning look_at_new_voters(state<Rules>& s, leader& l,
         return can_elect(s, l, *c.target) ? learning::done : learning::goes_on;
     bool const next_round = all || k.round == 0;
     if (next_round && k.round == catch_up_rounds_max) return learning::failed;
-    if (next_round) k = {k.round + 1, s.log.last_index(), s.now, held, s.now};
+    if (next_round) {
+        k = {k.round + 1, s.log.last_index(), s.now, held, s.now};
+        for (peer& p : l.peers) p.fetch_attempts = 0;
+    }
     bool const stands_still =
         k.moved + catch_up_standstill_max * s.options.election_timeout <= s.now;
     return stands_still ? learning::failed : learning::goes_on;

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/core/replication.hpp>
+#include <quorate/core/snapshot_progress.hpp>
 #include <quorate/core/stall.hpp>
 #include <quorate/core/state.hpp>
 #include <quorate/core/term_history.hpp>
@@ -184,7 +185,7 @@ void note_saving(state<Rules>& s) {
         for (peer& p : l->peers)
             if (p.mode == peer_mode::snapshot && !is_receiving(s, p)) {
                 p.receives = {};
-                p.receives.moved = s.now;
+                note_transfer_progress(*l, p, s.now);
             }
 }
 

@@ -65,7 +65,7 @@ void start_pre_vote(state<Rules>& s, bool transfer, effects& out) {
     if (!follows) fail_asked_reads(s, out);
     begin_campaign(s,
                    {.pre = true,
-                    .wanted = s.next_term(),
+                    .wanted = s.number ? s.next_term() : s.ballot.term,
                     .follows = follows,
                     .transfer = follows.has_value(),
                     .answers = {}},
@@ -180,13 +180,22 @@ bool may_vote_for(state<Rules> const& s, member_id asker) {
     return !s.ballot.voted_for || s.ballot.voted_for == asker;
 }
 
-/// Where the newest configuration stands, if it is committed and `asker` is no member of it. Who
-/// was removed while it was down hears it only by asking, and would ask for ever
+/// Whether this node leads, or hears its leader and has all that it knows to be committed.
+template <class Rules>
+bool knows_present_members(state<Rules> const& s) {
+    if (s.log.term_at(s.commit) != s.ballot.term) return false;
+    if (std::holds_alternative<leader>(s.office)) return true;
+    auto const* const f = s.following();
+    return f && hears_its_leader(s, *f) && s.leaders_commit <= s.commit;
+}
+
+/// The last committed entry, if the newest configuration is committed and `asker` is no member of
+/// it. Who was removed hears it only by asking, and would ask for ever
 /// (rule: removed-node-is-told; Z75).
 template <class Rules>
 log_id removal_of(state<Rules> const& s, member_id asker) {
-    bool const knows = s.voters_from && s.voters_from <= s.commit;
-    return knows && !s.voters.position(asker) ? s.configuration_id() : log_id{};
+    bool const knows = s.voters_from && s.voters_from <= s.commit && knows_present_members(s);
+    return knows && !s.voters.position(asker) ? log_id{s.ballot.term, s.commit} : log_id{};
 }
 
 /// Answers whether this node would vote for the asker. The term and the vote do not change.

@@ -43,7 +43,7 @@ bool has_system(state<Rules> const& s, typename Rules::quorum const& system) {
 /// A node that cannot lead can still find out that the system is in effect already.
 template <class Rules>
 bool may_take_order(state<Rules> const& s, typename Rules::quorum const& system) {
-    return s.may_campaign() || (s.may_ask() && has_system(s, system));
+    return s.may_campaign() || (s.number && s.may_ask() && has_system(s, system));
 }
 
 template <class Rules>

@@ -57,6 +57,7 @@ bool follow(state<Rules>& s, message const& m, effects& out) {
     }
     if (!f || !f->leader) become_follower(s, m.from, out);
     s.leader_link = {m.start};
+    s.removed = {};
     forget_harmless_suspicion(s);
     s.failover.reset();
     end_rest(s);
@@ -182,6 +183,7 @@ void on_append(state<Rules>& s, message const& m, messages::append const& a,
         if (out.fatal == errc::ok) reject_append(s, m, a, out);  // tells a deposed leader the term
         return;
     }
+    s.leaders_commit = std::max(s.leaders_commit, a.commit);
     bool const agrees = a.prev.index < s.log.base().index || s.log.holds(a.prev);
     if (!agrees) {
         if (a.prev.index <= s.known_commit())

@@ -15,6 +15,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// A follower that lacks more than its leader's log holds receives a snapshot, and begins its log
 /// anew behind it.
 namespace quorate::inline v1::core {
@@ -66,6 +69,7 @@ void on_offer(state<Rules>& s, message const& m, messages::snapshot_offer const&
         if (out.fatal == errc::ok) say_progress(s, m, out);  // tells a deposed leader the term
         return;
     }
+    s.leaders_commit = std::max(s.leaders_commit, offer.commit);
     auto const own = s.log.term_at(at.index);
     if (at.index <= s.known_commit() && own && own != at.term)
         return out.stop({contradiction::kind::committed_entry, m.from, at.index});  // (Z49)
@@ -139,5 +143,7 @@ installation install(state<Rules>& s, snapshot_id const& what,
 }
 
 }  // namespace quorate::inline v1::core
+
+#include <quorate/macros/pop.hpp>
 
 #endif

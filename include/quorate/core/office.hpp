@@ -53,6 +53,7 @@ template <class Rules>
 void become_follower(state<Rules>& s, member_id leader, effects& out) {
     if (auto* l = std::get_if<core::leader>(&s.office)) {
         fail_reads(s, *l, out);
+        if (s.is_removed()) s.removed = s.configuration_id();
         // The next leader goes on with the change if its log has it; this node cannot tell.
         if (l->change_asked) out.change_ended = change_end{errc::outcome_unknown};
         if (s.is_falling_back())
@@ -110,6 +111,7 @@ void become_leader(state<Rules>& s, effects& out) {
     l.check_at = s.now + s.options.election_timeout;
     l.prefer_from = l.check_at;
     l.machine = {s.now, s.commit};
+    l.apply_deadline = apply_deadline{s.log.last_index()};
     l.newest_session = {1};
     l.peers.assign(s.voters.members().size(), peer::fresh(l.newest_session, l.blank));
     if (s.voters.has_witness()) {

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <quorate/core/decided_requests.hpp>
 #include <quorate/core/release.hpp>
+#include <quorate/core/replay_watch.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/message.hpp>
 #include <quorate/options.hpp>
@@ -114,6 +115,9 @@ struct peer {
     bool is_lazy = false;  ///< nobody reads there (lazy_commit.hpp)
     /// Refusals that led nowhere since `match` last rose; at most refusals_max.
     std::uint8_t refusals = 0;
+    /// Transfers of which it has received bytes in this round of a change (snapshot_progress.hpp).
+    std::uint8_t fetch_attempts = 0;
+    replay_watch replay;
     /// Of the newest run of it that said so; none if none did.
     messages::repair_goal repair;
     log_index applied;  ///< how far its machine had come when it answered last

@@ -27,6 +27,7 @@
 #include <quorate/core/replication.hpp>
 #include <quorate/core/rest.hpp>
 #include <quorate/core/rules.hpp>
+#include <quorate/core/snapshot_progress.hpp>
 #include <quorate/core/stall.hpp>
 #include <quorate/core/state.hpp>
 #include <quorate/core/transfer.hpp>
@@ -281,7 +282,7 @@ public:
         else out.reads.push_back({token, errc::no_leader, {}});
     }
 
-    /// Hands leadership to the voter `to`; none: to the other voter that holds most of the log. The
+    /// Hands leadership to the voter `to`; none: to `best_successor`. The
     /// end comes as effects::transfer_ended, unless this gives an error: not_leader,
     /// transfer_in_progress, unknown_node.
     errc transfer(node_id to, instant now, effects& out) {
@@ -526,10 +527,14 @@ public:
     /// `done` of `of` bytes of the snapshot that effects::fetch asked for are received and loaded.
     /// As long as `done` rises, this node waits for the snapshot.
     void fetched(std::uint64_t done, std::uint64_t of, instant now) {
-        if (!s_.incoming || done <= s_.incoming->done) return;
-        s_.incoming->done = done;
-        s_.incoming->of = of;
-        s_.incoming->moved = s_.now = now;
+        s_.now = now;
+        if (s_.incoming) note_fetched(*s_.incoming, done, of, now);
+    }
+
+    /// A chunk has arrived, perhaps a duplicate. The wanted ones may follow it on a slow link, so
+    /// this node does not repeat its requests yet (rule: only-real-progress-counts).
+    void chunk_arrived(instant now) {
+        if (s_.incoming) s_.incoming->moved = now;
     }
 
     /// A snapshot that was fetched is durable here, and a fresh machine is loaded from it. `there`

@@ -11,6 +11,7 @@
 #include <quorate/core/lazy_commit.hpp>
 #include <quorate/core/read_index.hpp>
 #include <quorate/core/repair.hpp>
+#include <quorate/core/snapshot_progress.hpp>
 #include <quorate/core/stall.hpp>
 #include <quorate/core/state.hpp>
 #include <quorate/core/transfer.hpp>
@@ -201,6 +202,7 @@ void on_heartbeat_timer(state<Rules>& s, leader& l, effects& out) {
     maybe_hand_over(s, l, out);
     maybe_offer(s, l, out);
     maybe_prefer(s, l, out);
+    hand_over_if_replaying(s, l, out);
     l.commit_before = s.commit;
 }
 
@@ -303,6 +305,7 @@ void on(state<Rules>& s, message const& m, messages::heartbeat_reply const& answ
     p->round = std::max(p->round, answer.round);
     s.voters.note_rise(l->round_gate, position_of(*l, *p), p->round);
     lean_if_answered(s, *l);
+    p->replay.on_answer(answer.applied, p->applied != answer.applied, l->apply_deadline);
     p->applied = answer.applied;
     p->declines = answer.declines;
     if (answer.state.at && p->saved != answer.state.at) {
@@ -318,14 +321,11 @@ void on(state<Rules>& s, message const& m, messages::heartbeat_reply const& answ
 template <class Rules>
 void on(state<Rules>& s, message const& m, messages::snapshot_reply const& answer, effects& out) {
     learn_term(s, answer.follower_term, out);
-    auto* p = peer_of(s, std::get_if<leader>(&s.office), m, answer);
+    auto* l = std::get_if<leader>(&s.office);
+    auto* p = peer_of(s, l, m, answer);
     if (!p) return;
     p->answered = true;
-    auto& r = p->receives;
-    if (r.at != answer.at.index) r = {answer.at.index, 0, 0, s.now, s.now, answer.done};
-    if (r.done < answer.done) r.moved = s.now;
-    r.done = std::max(r.done, answer.done);
-    r.of = answer.of;
+    note_received_bytes(*l, *p, answer, s.now);
 }
 
 /// Steps down unless a commit quorum was heard of since the last check. A smaller set may do for
@@ -335,7 +335,11 @@ template <class Rules>
 void check_quorum(state<Rules>& s, leader& l, effects& out) {
     auto const heard = [&](std::size_t at) { return s.is_self(at) || l.peers[at].active; };
     if (!s.can_commit(heard)) return become_follower(s, {}, out);
-    for (auto& p : l.peers) p.was_active = std::exchange(p.active, false);
+    for (auto& p : l.peers) {
+        p.was_active = std::exchange(p.active, false);
+        p.replay.on_quorum_check();
+    }
+    l.apply_deadline.on_quorum_check(s.commit);
     l.check_at = s.now + s.options.election_timeout;
 }
 

@@ -83,7 +83,9 @@ bool may_rest(state<Rules> const& s, leader const& l) {
     for (std::size_t at = 0; at < l.peers.size(); ++at) {
         if (s.is_self(at) || !is_present(s, l, at)) continue;
         bool const is_preferred = own_priority < s.priority(at) && may_be_preferred(s, l, at);
-        bool const lags = !l.peers[at].is_caught_up(s.log.last_index());
+        // At rest, this leader would not hear that the member has applied its log.
+        bool const lags = !l.peers[at].is_caught_up(s.log.last_index()) ||
+                          (s.voters.is_data_voter(at) && l.peers[at].replay.is_catching_up());
         if (is_preferred || (lags && !l.peers[at].has_slow_disk)) return false;
     }
     return s.voters.commits([&](std::size_t at) { return is_present(s, l, at); });
@@ -104,6 +106,7 @@ void restart_quorum_check(state<Rules>& s, leader& l, instant check_at) {
         l.peers[at].was_active = is_present(s, l, at);
         l.peers[at].active = false;
     }
+    l.apply_deadline.on_quorum_check(s.commit);
     l.check_at = check_at;
 }
 

@@ -66,16 +66,39 @@ void maybe_offer(state<Rules>& s, leader& l, effects& out) {
     // Machines that are all slow take turns in being ahead. So it must have all that was due here,
     // and more than was done.
     auto const done = std::max(next(s.applied), l.machine.last);
+    auto const rank = [&](std::size_t at) {
+        return std::pair{l.peers[at].replay.is_ready(), s.priority(at)};
+    };
     std::optional<std::size_t> best;
     for (std::size_t at = 0; at < l.peers.size(); ++at) {
         auto const& p = l.peers[at];
         bool const gets_on =
             declines || (disk && s.disk->last < p.match) || (stalled.machine && done <= p.applied);
         if (s.is_self(at) || !gets_on || !is_fit_to_lead(s, l, at)) continue;
-        if (!best || s.priority(*best) < s.priority(at)) best = at;
+        if (!best || rank(*best) < rank(at)) best = at;
     }
     if (!best) return;
     if (!is_full) begin_backoff(s, s.self);
+    hand_over_to(s, l, *best, true, out);
+}
+
+/// Hands over if this leader still applies the entries of earlier terms, and another voter finished
+/// them as long ago as a stall takes. Voters that replay at the same pace finish within that time
+/// (rule: ready-voters-lead).
+template <class Rules>
+void hand_over_if_replaying(state<Rules>& s, leader& l, effects& out) {
+    if (l.blank <= s.applied || s.transfer || s.is_falling_back()) return;
+    std::optional<std::size_t> best;
+    for (std::size_t at = 0; at < l.peers.size(); ++at) {
+        if (s.is_self(at) || l.peers[at].applied < l.blank || !is_ready_to_lead(s, l, at)) continue;
+        if (has_backoff(s, s.voters.members()[at])) continue;
+        if (!best || s.priority(*best) < s.priority(at)) best = at;
+    }
+    if (!best) return;
+    l.replays_until =
+        std::min(l.replays_until, s.now + stall_timeouts * s.options.election_timeout);
+    if (s.now < l.replays_until) return;
+    begin_backoff(s, s.voters.members()[*best]);
     hand_over_to(s, l, *best, true, out);
 }
 

@@ -18,6 +18,7 @@
 #include <quorate/core/log_view.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/core/peer.hpp>
+#include <quorate/core/replay_watch.hpp>
 #include <quorate/core/rest_state.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/core/rules.hpp>
@@ -112,7 +113,8 @@ struct catch_up {
     instant began;            ///< when the round began
     /// How many entries up to the goal they held when last looked at, all of them added up.
     std::uint64_t held = 0;
-    instant moved;  ///< when `held` last rose
+    instant moved;       ///< when `held` last rose
+    instant received{};  ///< when a snapshot transfer to any member last made progress
     friend bool operator==(catch_up const&, catch_up const&) = default;
 };
 
@@ -157,6 +159,9 @@ struct leader {
     log_index commit_before;    ///< the commit index when the heartbeat timer ran last
     log_index applied_before;   ///< the same of what the machine here had applied
     work machine;               ///< since it was last seen to get on, or to have nothing to do
+    core::apply_deadline apply_deadline;
+    /// When this leader hands over unless it has applied `blank`; set once another voter has.
+    instant replays_until = instant::max();
     on_demand<core::catch_up> catching_up;  ///< set while new voters learn
     bool change_asked = false;         ///< a change was asked for here, and its end is not told yet
     change_end change_result;          ///< what will be told then
@@ -211,9 +216,11 @@ struct incoming_snapshot {
     snapshot_id what;
     std::uint64_t done = 0;  ///< see messages::snapshot_reply
     std::uint64_t of = 0;
-    instant moved;         ///< when `done` last rose
-    message offer;         ///< the newest one, of whatever snapshot; its sender hears of the end
-    term_history terms{};  ///< of `what`
+    instant moved;           ///< when `done` last rose
+    message offer;           ///< the newest one, of whatever snapshot; its sender hears of the end
+    term_history terms{};    ///< of `what`
+    std::uint64_t lost = 0;  ///< the part of `done` and `of` that failed attempts have received
+    std::uint8_t attempts = 1;
     friend bool operator==(incoming_snapshot const&, incoming_snapshot const&) = default;
 };
 
@@ -264,9 +271,10 @@ struct state {
     log_index applied;               ///< how far the machine of this node has come
     messages::state_report saved;    ///< what the machine has saved last, for the leader
     bool declines = false;           ///< see raft::decline_office()
-    /// Where a committed configuration without this node stands, as a voter said; none: no voter
-    /// did. It counts as long as this node's own log has none that is newer.
+    /// A committed entry at which this node was no member, as a voter said or as it knew as the
+    /// leader. A leader's message clears it, because leaders send only to members.
     log_id removed;
+    log_index leaders_commit;  ///< the highest commit index in a leader's append or offer
     core::leader_link leader_link;
     /// A leader's append, heartbeat or snapshot offer clears it.
     on_demand<core::failover> failover;
@@ -333,13 +341,13 @@ struct state {
         auto const* newest = log.configuration();
         return newest ? newest->at : log_id{};
     }
-    /// Does this node know, or was it told, that it is no member any more? A leader that makes it
-    /// one again sends it a newer configuration (rule: removed-node-is-told).
+    /// Whether this node was told that it is no member any more, or has committed that as the
+    /// leader. A follower's log proves nothing, because a later entry may add it again
+    /// (rule: removed-node-is-told).
     bool is_removed() const {
-        bool const told = removed.index && configuration_id() <= removed;
-        // The log may be cut behind all configurations that had this node.
-        bool const was_member = number || (joined && joined < voters_from);
-        return told || (was_member && voters_from <= commit && !voters.position(self));
+        if (removed.index && configuration_id() <= removed) return true;
+        return std::holds_alternative<leader>(office) && voters_from <= commit &&
+               !voters.position(self);
     }
     /// Has this node arrived? A node that joins reads its way through the log, and a configuration
     /// that is history to the others is the newest one to it. By such a configuration it could
@@ -350,14 +358,18 @@ struct state {
     bool is_repairing() const { return joined == in_repair; }
     /// What its replies say of that.
     start_number repairs() const { return is_repairing() ? start : start_number{}; }
-    /// May this node ask for pre-votes? Some configuration in its log must have named it, it must
-    /// not know that it was removed, and there must be a next term. Who may not campaign asks all
-    /// the same: it hears if it was removed (rule: removed-node-is-told).
-    bool may_ask() const { return number && !is_removed() && next_term() <= term_max; }
+    /// May this node ask for pre-votes? It must have been a member, it must not know that it was
+    /// removed, and there must be a next term. Who may not campaign asks all the same: it hears if
+    /// it was removed (rule: removed-node-is-told).
+    bool may_ask() const {
+        if (is_removed()) return false;
+        // Compaction may have dropped all configurations that had this node.
+        return number ? next_term() <= term_max : joined && joined < voters_from;
+    }
     /// It must also have arrived, not know that it neither has a vote nor is getting one, and be no
     /// witness (rule: witness-never-leads).
     bool may_campaign() const {
-        return may_ask() && has_arrived() && (!is_retired() || votes_in_target()) &&
+        return number && may_ask() && has_arrived() && (!is_retired() || votes_in_target()) &&
                !is_witness(self.store);
     }
     /// The term in which this node campaigns next. Precondition: it has a number.

@@ -58,18 +58,42 @@ void hand_over_to(state<Rules>& s, leader& l, std::size_t position, bool ask_fir
     else maybe_hand_over(s, l, out);
 }
 
-/// The best voter to hand over to: one that answers and holds what is committed, if there is such a
-/// voter; of these one that does not decline (rule: stalled-leader-offers-office); of these one
-/// without a slow disk; of these the one that holds most of the log; of these the one with the
-/// highest priority; on a host, of these the one with the lowest store UUID
+/// Can this voter take over? As far as the leader knows, it answers, may campaign, does not decline
+/// (rule: stalled-leader-offers-office), and holds what was committed when the heartbeat timer ran
+/// last. More cannot be asked: while writes come, no follower holds at every moment what is
+/// committed at that moment.
+template <class Rules>
+bool is_fit_to_lead(state<Rules> const& s, leader const& l, std::size_t at) {
+    auto const& p = l.peers[at];
+    bool const fit = s.voters.is_data_voter(at) && p.reachable() == reachability::yes &&
+                     p.arrived && !p.declines && !p.is_spared && p.mode != peer_mode::snapshot;
+    return fit && std::max(l.commit_before, l.blank) <= p.match;
+}
+
+/// Whether this voter could take over, and serve at once (rule: ready-voters-lead).
+template <class Rules>
+bool is_ready_to_lead(state<Rules> const& s, leader const& l, std::size_t at) {
+    return is_fit_to_lead(s, l, at) && l.peers[at].replay.is_ready();
+}
+
+/// The best voter to hand over to: one that is fit, does not replay its log and has no slow disk,
+/// if there is such a voter; of these one that answers and holds what is committed; of these one
+/// that does not decline (rule: stalled-leader-offers-office); of these one without a slow disk; of
+/// these the one with the least left to replay; of these the one that holds most of the log; of
+/// these the one with the highest priority; on a host, of these the one with the lowest store UUID
 /// (rule: ties-differ-by-group). None if there is no other data voter.
 template <class Rules>
 std::optional<std::size_t> best_successor(state<Rules> const& s, leader const& l) {
     std::optional<std::size_t> best;
     auto const rank = [&](std::size_t at) {
         auto const& p = l.peers[at];
-        return std::tuple{p.reachable() == reachability::yes && s.commit <= p.match, !p.declines,
-                          !p.has_slow_disk && !p.is_spared, p.match, s.priority(at)};
+        return std::tuple{is_fit_to_lead(s, l, at) && !p.replay.is_lagging() && !p.has_slow_disk,
+                          p.reachable() == reachability::yes && s.commit <= p.match,
+                          !p.declines,
+                          !p.has_slow_disk && !p.is_spared,
+                          p.replay.is_ready() ? s.log.last_index() : p.applied,
+                          p.match,
+                          s.priority(at)};
     };
     auto const is_better = [&](std::size_t at, std::size_t than) {
         if constexpr (can_rest<Rules>)
@@ -108,18 +132,6 @@ errc start_transfer(state<Rules>& s, node_id to, effects& out) {
     return errc::ok;
 }
 
-/// Can this voter take over? As far as the leader knows, it answers, may campaign, does not decline
-/// (rule: stalled-leader-offers-office), and holds what was committed when the heartbeat timer ran
-/// last. More cannot be asked: while writes come, no follower holds at every moment what is
-/// committed at that moment.
-template <class Rules>
-bool is_fit_to_lead(state<Rules> const& s, leader const& l, std::size_t at) {
-    auto const& p = l.peers[at];
-    bool const fit = s.voters.is_data_voter(at) && p.reachable() == reachability::yes &&
-                     p.arrived && !p.declines && !p.is_spared && p.mode != peer_mode::snapshot;
-    return fit && std::max(l.commit_before, l.blank) <= p.match;
-}
-
 /// How long to wait after one more failure, if the pause before was `last`.
 inline duration next_pause(duration last, duration election_timeout) {
     // A thousand of the longest timeouts would overflow.
@@ -153,7 +165,7 @@ bool may_be_preferred(state<Rules> const& s, leader const& l, std::size_t at) {
     if (l.peers[at].has_slow_disk && !l.peers[*s.voters.position(s.self)].has_slow_disk)
         return false;
     if (l.peers[at].is_full) return false;  // (rule: full-disks-are-spared)
-    return is_fit_to_lead(s, l, at) && !has_backoff(s, s.voters.members()[at]);
+    return is_ready_to_lead(s, l, at) && !has_backoff(s, s.voters.members()[at]);
 }
 
 /// Hands over to a voter of a higher priority that answers and has caught up. A preferred node must

@@ -173,8 +173,7 @@ public:
         obey({}, {});
     }
 
-    /// A second attempt is no progress for the core until it gets further than the first. Otherwise
-    /// one that always fails would keep a change open. It must not be interrupted, though.
+    /// An attempt that the core no longer counts as progress must not be interrupted either.
     void fetched(std::uint64_t total) {
         raft_.fetched(total, total, now_);
         if (std::exchange(fetch_.total, total) != total)

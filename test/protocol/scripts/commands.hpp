@@ -70,6 +70,7 @@ private:
             entry{"answered", &commands::answered},
             entry{"suspect", &commands::suspect},
             entry{"hang", &commands::hang},
+            entry{"apply", &commands::apply},
             entry{"compact", &commands::compact},
             entry{"install", &commands::install},
             entry{"fetched", &commands::fetched},
@@ -241,6 +242,12 @@ private:
 
     /// hang 2: the machine of node 2 applies nothing more.
     void hang(words& w) { next_running(w).machine_hangs = true; }
+    /// apply 2 5: a machine that hangs has applied up to entry 5. apply 2: it works again.
+    void apply(words& w) {
+        auto& n = next_running(w);
+        if (w.empty()) n.machine_hangs = false;
+        else n.core->applied({w.number()});
+    }
 
     // Snapshots. Their files are durable at once.
 

@@ -54,6 +54,7 @@ void expect_fact(core_world<Terms>& world, scripted_node<Terms>& n, std::string 
         std::string const is = core.exposed_since() ? "exposed" : "protected";
         return demand(fact == is, n.name() + " is " + is);
     }
+    if (fact == "not-removed") return demand(!core.is_removed(), n.name() + " says that it is");
     if (fact == "removed") return demand(core.is_removed(), n.name() + " does not know that");
     if (fact == "term") return same_number("term", core.current_term().value);
     if (fact == "commit") return same_number("commit", core.commit().value);

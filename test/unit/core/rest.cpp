@@ -119,6 +119,20 @@ BOOST_AUTO_TEST_CASE(a_leader_stays_awake_while_a_disk_or_its_machine_has_work) 
     }
 }
 
+// (rule: ready-voters-lead)
+BOOST_AUTO_TEST_CASE(a_leader_stays_awake_for_a_voter_that_replays_but_not_for_one_that_hangs) {
+    for (bool const hangs : {false, true}) {
+        idle_group g;
+        g.at(g.first).applies = false;
+        g.propose(g.head);
+        BOOST_TEST(g.comes_to_rest());
+        g.wake(g.head);  // the entry is overdue by now
+        BOOST_TEST(!g.until(2 * timeout, [&] { return g[g.head].is_resting(); }));
+        g.at(g.first).applies = !hangs;
+        BOOST_TEST(g.comes_to_rest(hangs ? 2 * timeout : 3 * beat));
+    }
+}
+
 // (rule: rest-skips-slow-disks)
 BOOST_AUTO_TEST_CASE(a_slow_disk_neither_delays_rest_nor_ends_it_by_its_acknowledgement) {
     idle_group g;

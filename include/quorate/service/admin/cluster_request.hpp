@@ -83,7 +83,7 @@ struct cluster_request {
     cluster_verb verb = cluster_verb::members;
     bool plan = false;                ///< only list the steps that the change would take
     std::vector<named_zone> zones{};  ///< of a plan
-    node_id id{};                     ///< for a transfer, none is the voter with the longest log
+    node_id id{};                     ///< for a transfer, none is the best voter
     std::string address{};
     incarnation store{};   ///< for `replace`, none is the store that the leader has met there
     bool learner = false;  ///< for `add`: without a vote
