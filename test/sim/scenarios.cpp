@@ -519,4 +519,20 @@ BOOST_AUTO_TEST_CASE(flapping_links_depose_each_leader_at_most_once_in_ten_timeo
     }
 }
 
+// A window of chunks takes longer than a stall. After one repeated request, the duplicates alone
+// would cause the next stall. (rule: only-real-progress-counts)
+BOOST_AUTO_TEST_CASE(duplicates_on_a_slow_link_cause_no_further_requests) {
+    auto o = options(4);
+    o.members = 3;
+    o.snapshot_log_bytes = 20'000;
+    scene s{1, o};
+    for (int i = 0; i < 8; ++i) BOOST_TEST((s.written_at(s.leader(), 20'000) == state::applied));
+    s.c.net().chunks_to(4).bytes_per_ms = 2;
+    BOOST_TEST(s.c.membership().change(s.leader(), majority::of(1, 2, 3, 4), {}));
+    BOOST_TEST(s.c.run_while(seconds{5}, [&] { return s.c.status(4).snapshots.done != 0; }));
+    s.c.set_disk_latency(4, {.hangs_until = s.c.world().now() + seconds{2}});
+    // The 40 chunks need twelve seconds.
+    BOOST_TEST(s.c.run_while(seconds{18}, [&] { return s.c.membership().counts().done == 1; }));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

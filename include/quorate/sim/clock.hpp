@@ -31,7 +31,7 @@ public:
         : world_{&w}, process_{&p}, offset_{offset}, drift_ppm_{drift_ppm}, step_{step} {}
 
     instant now() const {
-        auto const shown = peek();
+        auto const shown = peek() + process_->cost_of_job;
         world_->may_stop_within(*process_);
         return shown;
     }

@@ -361,6 +361,7 @@ public:
     sim::clock const& clock_of(std::size_t n) const { return *hosts_[n].clock; }
     /// The run of node n's process, which must be alive.
     process const& run_of(std::size_t n) const { return *hosts_[n].process; }
+    process& run_of(std::size_t n) { return *hosts_[n].process; }
     void transfer(std::size_t from, std::size_t to) {
         auto& h = hosts_[from];
         ++h.open_transfers;

@@ -220,6 +220,7 @@ private:
     }
     void count(std::uint64_t number) {
         place_ = place_.after(number);
+        if (owner_) owner_->cost_of_job += owner_->cost_per_command;
         if (oracle_ && owner_->is_observed()) oracle_->on_apply(owner_->node, place_.count, number);
     }
     template <class Saved>

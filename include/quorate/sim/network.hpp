@@ -80,6 +80,12 @@ struct network_faults {
     std::uint32_t chunk_bytes_per_ms = 0;
 };
 
+/// What happens to the chunks of snapshots that one node receives.
+struct chunk_faults {
+    std::uint32_t bytes_per_ms = 0;  ///< if not 0, it replaces `network_faults::chunk_bytes_per_ms`
+    std::uint32_t lost_from = ~std::uint32_t{0};  ///< all chunks from this number on are lost
+};
+
 struct network_counts {
     std::uint64_t sent = 0;
     std::uint64_t lost = 0;
@@ -113,6 +119,7 @@ public:
     static std::string address_of(std::size_t node) { return "n" + std::to_string(node) + ":1"; }
 
     network_counts const& counts() const { return counts_; }
+    chunk_faults& chunks_to(std::size_t node) { return chunks_to_[node]; }
     bool connected(std::size_t a, std::size_t b) const { return at(a, b).up; }
 
     /// Messages from `from` to `to` vanish, and neither node can dial the other. A link that is cut
@@ -124,6 +131,7 @@ public:
     /// All links are as new.
     void calm() {
         faults = {};
+        chunks_to_ = {};
         calm(slot_set::first(nodes_max));
         calm_ = {};
     }
@@ -250,7 +258,9 @@ public:
         ++counts_.sent;
         auto const c = ports_[node].self.cluster;
         auto const& f = faults_of(node, to);
-        if (is_cut(node, to) || dice_.chance(f.loss, 1000)) {
+        auto const* const chunk = std::get_if<messages::chunk_reply>(&p.message.body);
+        bool const is_blocked = chunk && chunks_to_[to].lost_from <= chunk->number;
+        if (is_cut(node, to) || is_blocked || dice_.chance(f.loss, 1000)) {
             ++counts_.lost;
             return true;  // as with TCP, the sender does not learn it
         }
@@ -367,8 +377,10 @@ private:
         auto const delay = is_near ? f.delay_least / 2 : dice_.between(f.delay_least, f.delay_most);
         auto when = std::max(world_.now() + delay, l.stalled_until);
         std::size_t lane = p.bulk ? 1 : 0;
-        if (p.is_chunk && f.chunk_bytes_per_ms != 0) lane = 2;
-        auto const rate = std::array{0U, f.bytes_per_ms, f.chunk_bytes_per_ms}[lane];
+        auto const own_rate = chunks_to_[to].bytes_per_ms;
+        auto const chunk_rate = own_rate != 0 ? own_rate : f.chunk_bytes_per_ms;
+        if (p.is_chunk && chunk_rate != 0) lane = 2;
+        auto const rate = std::array{0U, f.bytes_per_ms, chunk_rate}[lane];
         auto& last = l.last_arrival[lane];
         when = std::max(when, last);
         if (rate != 0 && !is_near)
@@ -516,6 +528,7 @@ private:
     slot_set calm_;
     network_counts counts_;
     std::array<port, nodes_max + 1> ports_;
+    std::array<chunk_faults, nodes_max + 1> chunks_to_{};
     std::array<instant, nodes_max + 1> renewed_{};  ///< when its last expired certificate was
     /// Of a host without power: when its connections time out. Zero once its node has started.
     std::array<instant, nodes_max + 1> dark_until_{};

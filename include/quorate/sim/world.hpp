@@ -85,6 +85,10 @@ struct process {
     /// The CPU time that it takes for each look at its clock, which every batch of work begins
     /// with. Its next events wait for that, so a process can be overloaded.
     duration cost_per_look{};
+    /// What its clock gains with each applied command, until that job ends. With more than a tenth
+    /// of a heartbeat interval, each turn of a machine with its own executor has one command.
+    duration cost_per_command{};
+    duration cost_of_job{};
     /// When each thread of its disk executor is free. Empty: each job has a thread of its own.
     std::vector<instant> disk_threads{};
     bool is_foreign = false;            ///< its node is not of the cluster that the oracles judge
@@ -187,6 +191,7 @@ public:
         fold(static_cast<std::uint64_t>(now_.time_since_epoch().count()));
         fold(e.number ^ (e.owner ? std::uint64_t{e.owner->node} << 56U : 0));
         e.what->act(e.what, e.owner && e.owner->dead ? task::fate::drop : task::fate::run);
+        if (e.owner) e.owner->cost_of_job = {};
     }
     /// Lets time pass in which nothing happens.
     void skip_to(instant when) {

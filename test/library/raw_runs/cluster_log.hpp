@@ -32,7 +32,8 @@ public:
     spec::trace out;
     testing::raw_laws laws;
     std::map<log_id, any_configuration> configurations;
-    log_id settled;  ///< the configuration before the newest committed one
+    log_id committed;  ///< the newest committed configuration
+    log_id settled;    ///< the one before it
     std::uint64_t truncations = 0;
 
     /// Call after each input, and at the beginning of each callback.
@@ -54,8 +55,8 @@ public:
         if (std::exchange(s.commit, raft.commit()) != raft.commit()) {
             if (leads) out.line("commit", {term, name(s.log, s.commit)});
             out.line("apply", {name(s.log, s.commit)});
-            if (raft.is_configuration_committed() && committed_ < log.configuration()->at)
-                settled = std::exchange(committed_, log.configuration()->at);
+            if (raft.is_configuration_committed() && committed < log.configuration()->at)
+                settled = std::exchange(committed, log.configuration()->at);
         }
         if (leads && has_new_log) out.line("append", {term, name(s.log, last.index)});
     }
@@ -127,7 +128,6 @@ private:
 
     std::map<member_id, store> stores_;
     std::map<log_id, term> term_before_;
-    log_id committed_;  // of the newest committed configuration
 };
 
 }  // namespace raw_runs

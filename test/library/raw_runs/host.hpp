@@ -13,6 +13,7 @@
 #include <set>
 #include <stdexcept>
 #include <string>
+#include <support/routine.hpp>
 #include <utility>
 #include <variant>
 #include "world.hpp"
@@ -54,6 +55,9 @@ public:
     std::set<std::uint64_t> open;  ///< tags
     instant last_read;             ///< when the last successful read began
     instant last_write;
+    quorate_test::fetch_fault fetch_fault{};
+    log_index slow_until;  ///< the machine takes `slow_apply` for each command up to here
+    duration slow_apply{};
 
     auto const& protocol() const { return raw::access::protocol_of(*node); }
 
@@ -116,8 +120,12 @@ public:
         w_.requests.push_back({what, cluster, command, w_.now, ++w_.moment});
         auto const error = submit(tag);
         w_.reach("full queue", error.code == errc::queue_full);
-        if (error) w_.requests[tag].is_rejected = true;
-        else open.insert(tag);
+        if (error) {
+            w_.requests[tag].is_rejected = true;
+            w_.requests[tag].outcome = error.code;
+        } else {
+            open.insert(tag);
+        }
         after_input();
     }
     void write() {
@@ -183,10 +191,12 @@ public:
         r.result = state_.registers.apply(r.command);
         state_.digest = state_.digest * 1000003 + tag + 1;
         reach_index(index);
+        if (index <= slow_until) pause(slow_apply);
     }
     void completed(std::uint64_t tag, failure const& error) {
         require(open.erase(tag) == 1, "a request completes twice, or after its rejection");
         auto& r = w_.requests[tag];
+        r.outcome = error.code;
         r.is_rejected = error && error.code != errc::outcome_unknown;
         w_.reach("unknown outcome", error && !r.is_rejected);
         w_.reach("refused bootstrap",
@@ -206,6 +216,8 @@ public:
         auto const offered = incoming ? incoming->what.at.index : log_index{~0ULL};
         callback(from.value);
         if (w_.fault(10)) return;
+        ++fetch_;
+        if (fetch_fault != quorate_test::fetch_fault::none) return fetch_with_fault(from);
         later([this] { node->snapshot_progress(w_.dice.below(100), w_.now); });
         now_or_later([this, from, offered] {
             auto const& theirs = storage_of(from).snapshots;
@@ -248,7 +260,9 @@ private:
 
     /// A crash cancels the input.
     void later(std::function<void()> input, bool may_be_slow = true) {
-        auto const wait = may_be_slow ? w_.delay() : w_.dice.between(0ms, 2ms);
+        after(may_be_slow ? w_.delay() : w_.dice.between(0ms, 2ms), std::move(input));
+    }
+    void after(duration wait, std::function<void()> input) {
         w_.after(wait, [this, run = run_, input = std::move(input)] {
             if (run != run_) return;
             input();
@@ -356,11 +370,34 @@ private:
             all.erase(all.begin(), all.lower_bound(node->status().snapshot));
         });
     }
-    void pause() {
+    /// The next fetch ends this one.
+    void fetch_with_fault(node_id from) {
+        using enum quorate_test::fetch_fault;
+        auto const& theirs = storage_of(from).snapshots;
+        if (theirs.empty()) return;
+        bool const succeeds = fetch_fault == slow;
+        int const steps = succeeds                     ? 60
+                          : fetch_fault == slow_twice  ? 50
+                          : fetch_fault == fails_later ? 5
+                                                       : 0;
+        if (fetch_fault == slow_twice) fetch_fault = slow;
+        w_.reach(succeeds ? "slow fetch" : "failing fetch");
+        for (int step = 1; step <= steps; ++step)
+            after(step * election_timeout / 4, [this, step, is_last = succeeds && step == steps,
+                                                fetch = fetch_, s = theirs.rbegin()->second] {
+                if (fetch != fetch_) return;
+                node->snapshot_progress(static_cast<std::uint64_t>(step), w_.now);
+                if (!is_last || !node->wants_snapshot(s.header.view())) return;
+                fetch_fault = none;
+                keep(s);
+            });
+    }
+    void pause() { pause(w_.delay()); }
+    void pause(duration time) {
         if (std::exchange(is_paused_, true)) return;
         w_.reach("pause");
         node->pause_applying();
-        later([this] {
+        after(time, [this] {
             is_paused_ = false;
             node->resume_applying();
         });
@@ -397,6 +434,7 @@ private:
     std::deque<shared_bytes> inbox_;
     std::uint64_t run_ = 0;
     std::uint64_t alarm_ = 0;
+    std::uint64_t fetch_ = 0;
     std::uint64_t callbacks_ = 0;
     std::uint64_t first_cluster_key_ = 0;
     instant wake_at_ = instant::max();

@@ -15,6 +15,7 @@
 #include <string>
 #include <string_view>
 #include <support/seeds.hpp>
+#include "operated_site.hpp"
 #include "site.hpp"
 
 namespace raw_runs {
@@ -22,6 +23,7 @@ namespace raw_runs {
 /// Each must occur in one of 25 runs, because runs in which little happens would pass too.
 constexpr std::array situations{"change",
                                 "exception in a callback",
+                                "failing fetch",
                                 "fetched snapshot",
                                 "full queue",
                                 "input in a callback",
@@ -38,8 +40,12 @@ constexpr std::array situations{"change",
                                 "read at a follower",
                                 "recovery",
                                 "refused bootstrap",
+                                "removed node",
+                                "repeated change",
                                 "replacement",
+                                "replaying leader",
                                 "rival bootstraps",
+                                "slow fetch",
                                 "snapshot newer than its offer",
                                 "start with a durable state",
                                 "start with gaps",
@@ -67,6 +73,8 @@ void run_sites(world& w, std::deque<site<Terms>>& sites) {
     for (auto& s : sites) {
         for (auto const since = w.now; !s.recover(since); w.run_for(100ms))
             require(w.now < since + 60s, "the cluster does not recover after the faults");
+        if (operated_site<Terms> operated{w, s}; &s == &first && !s.is_waived)
+            quorate_test::routine{operated, w.dice, w.reached}.run();
         s.stop();
     }
     for (auto const& [id, log] : w.clusters) {
@@ -116,6 +124,8 @@ int run_seeds(std::uint64_t first, std::uint64_t count) {
         std::cout << "QUORATE_FIRST_SEED=" << seed << " QUORATE_SEEDS=1: " << problem << std::endl;
     }
     std::cout << count - failures << " of " << count << " seeds pass\n";
+    for (auto const waiver : {lost_quorum, lost_founder, joined_namesake})
+        std::cout << reached[waiver] << " with the " << waiver << '\n';
     if (100 <= count)
         for (std::string_view const situation : situations) {
             bool const is_rare = reached[situation] * (situation == "recovery" ? 2 : 25) < count;

@@ -8,10 +8,16 @@
 #include <cstdint>
 #include <deque>
 #include <string>
+#include <string_view>
 #include <support/drawn_systems.hpp>
 #include "host.hpp"
 
 namespace raw_runs {
+
+inline constexpr std::string_view lost_quorum = "waiver: wipes have destroyed a quorum";
+inline constexpr std::string_view lost_founder =
+    "waiver: the founder was wiped before it sent entry 1";
+inline constexpr std::string_view joined_namesake = "waiver: a node has joined a namesake";
 
 /// The hosts that are meant to form one cluster, with their network, clients, operator and faults.
 template <class Terms>
@@ -34,8 +40,9 @@ public:
     }
 
     site* neighbor = this;  ///< gets the misdelivered messages; it has as many hosts
-    /// If the names are equal, an empty node can join the wrong cluster. Only safety then holds.
+    /// If the names are equal, an empty node can join the wrong cluster.
     bool may_mix = false;
+    bool is_waived = false;  ///< the faults have left a state from which no cluster can recover
 
     /// Call every few milliseconds while there are faults.
     void disturb() {
@@ -55,10 +62,13 @@ public:
     bool recover(instant since) {
         partition_ = 0;
         check_cluster();
-        if (may_mix || has_lost_quorum_) return true;
         for (auto& h : hosts_) {
             if (!h.node) start(h);
             if (!h.cluster) bootstrap(h);
+        }
+        if (auto const why = waiver(); !why.empty()) {
+            w_.reach(why);
+            return is_waived = true;
         }
         auto* const leader = find_leader();
         if (!leader) return false;
@@ -99,10 +109,21 @@ public:
         return text;
     }
 
+    std::deque<host>& hosts() { return hosts_; }
+    bool exists(member_id who) const { return hosts_[who.id.value - 1].self == who; }
+    raw_membership<any_quorum> draw_members() {
+        auto const system = quorate_test::draw_system<Terms>(w_.dice, hosts_.size());
+        raw_membership<any_quorum> members{system ? system->rule()
+                                                  : any_quorum{majority::of(1, 2, 3)}};
+        for (auto const& h : hosts_)
+            if (std::ranges::count(members.quorum.members(), h.options.id) == 0 && w_.one_in(3))
+                members.learners.push_back(h.options.id);
+        return members;
+    }
+
 private:
     host& at(node_id id) { return hosts_.at(id.value - 1); }
     host& any() { return hosts_[w_.dice.below(hosts_.size())]; }
-    bool exists(member_id who) const { return hosts_[who.id.value - 1].self == who; }
     /// It may be a deposed one.
     host* find_leader() {
         host* found = nullptr;
@@ -120,7 +141,7 @@ private:
     raw_options draw_options(node_id id, std::string const& name) {
         raw_options o{.id = id, .cluster = name};
         auto const pick = [&](auto... choices) { return sim::pick(w_.dice, choices...); };
-        o.core.election_timeout = 200ms;
+        o.core.election_timeout = election_timeout;
         o.core.heartbeat_interval = 50ms;
         o.core.message_entries_max = pick(1U, 4U, 8192U);
         o.core.message_bytes_max = pick(100U, 100000U);
@@ -135,16 +156,6 @@ private:
         o.retained_entries = pick(0U, 0U, 5U, 4096U);
         o.held_bytes_max = pick(100U, 100000U);
         return o;
-    }
-
-    raw_membership<any_quorum> draw_members() {
-        auto const system = quorate_test::draw_system<Terms>(w_.dice, hosts_.size());
-        raw_membership<any_quorum> members{system ? system->rule()
-                                                  : any_quorum{majority::of(1, 2, 3)}};
-        for (auto const& h : hosts_)
-            if (std::ranges::count(members.quorum.members(), h.options.id) == 0 && w_.one_in(3))
-                members.learners.push_back(h.options.id);
-        return members;
     }
 
     void route(node_id from, node_id to, bytes_view message) {
@@ -212,10 +223,7 @@ private:
         auto const remembers = [&](node_id id) { return &at(id) != &h && at(id).disk.has_cluster; };
         if (!w_.clusters.empty() && std::ranges::none_of(first_.quorum.members(), remembers))
             return;
-        if (!tolerates_loss(h.self)) {
-            if (!w_.one_in(12)) return;
-            has_lost_quorum_ = true;
-        }
+        if (!tolerates_loss(h.self) && !w_.one_in(40)) return;
         w_.reach("wiped disk", h.disk.has_cluster);
         h.crash();
         h.disk = {};
@@ -224,18 +232,42 @@ private:
     bool tolerates_loss(member_id lost) const {
         if (!cluster_ || has_open([](call c) { return c == call::change || c == call::replace; }))
             return false;
-        auto const decides = [&](membership::electorate<any_quorum> const& e) {
-            auto const left = slots_where(e.quorum, [&](node_id id) {
-                auto const* const m = e.find(id);
-                return m && m->who != lost && exists(m->who);
-            });
-            return e.quorum.commits(left) && e.quorum.elects(left);
-        };
         return std::ranges::all_of(cluster_->configurations, [&](auto const& logged) {
             auto const& [id, c] = logged;
             return id < cluster_->settled ||
-                   (decides(c.current) && (!c.target || decides(*c.target)));
+                   (decides(c.current, lost) && (!c.target || decides(*c.target, lost)));
         });
+    }
+    bool decides(membership::electorate<any_quorum> const& e, member_id without = {}) const {
+        auto const left = slots_where(e.quorum, [&](node_id id) {
+            auto const* const m = e.find(id);
+            return m && m->who != without && exists(m->who);
+        });
+        return e.quorum.commits(left) && e.quorum.elects(left);
+    }
+
+    /// Why the cluster need not recover; empty if it must. Precondition: all hosts run.
+    std::string_view waiver() const {
+        auto const is_lost = [&](any_configuration const& c) {
+            return !decides(c.current) || (c.joint && !decides(*c.target));
+        };
+        for (auto const& h : hosts_) {
+            if (!h.cluster) continue;
+            auto const shares = [&](host const& other) { return other.cluster == h.cluster; };
+            if (may_mix && std::ranges::any_of(neighbor->hosts_, shares)) return joined_namesake;
+            auto const committed = h.cluster->committed;
+            if (committed.index && is_lost(h.cluster->configurations.at(committed)))
+                return lost_quorum;
+            // A newer configuration may be elected too.
+            auto const& raft = h.protocol().raft();
+            if (committed < raft.configuration_id() && is_lost(*raft.configuration()))
+                return lost_quorum;
+            auto const has_log = [&](host const& other) {
+                return shares(other) && other.protocol().raft().configuration();
+            };
+            if (!committed.index && std::ranges::none_of(hosts_, has_log)) return lost_founder;
+        }
+        return {};
     }
 
     void check_cluster() {
@@ -254,7 +286,6 @@ private:
     raw_membership<any_quorum> first_;
     cluster_log* cluster_ = nullptr;  // once it has committed
     std::uint64_t partition_ = 0;     // bit n is the side of node n
-    bool has_lost_quorum_ = false;    // perhaps
 };
 
 }  // namespace raw_runs

@@ -8,6 +8,7 @@
 #include <deque>
 #include <functional>
 #include <map>
+#include <optional>
 #include <quorate/sim/random.hpp>
 #include <quorate/sim/registers.hpp>
 #include <quorate/testing/linearizability.hpp>
@@ -22,6 +23,8 @@
 namespace raw_runs {
 
 using namespace std::chrono_literals;
+
+inline constexpr auto election_timeout = 200ms;
 
 inline void require(bool is_true, char const* otherwise) {
     if (!is_true) throw std::runtime_error{otherwise};
@@ -39,6 +42,7 @@ struct request {
     bool is_rejected = false;
     log_index applied_at{};
     std::uint64_t result = 0;
+    std::optional<errc> outcome{};
 };
 
 /// What all hosts of a run share: chance, time, and the history of requests.
@@ -63,13 +67,14 @@ struct world {
     }
     void mix(std::uint64_t value) { digest = digest * 1000003 + value; }
 
-    void run_for(duration time) {
+    void run_for(duration time, std::function<void()> const& after_event = {}) {
         auto const end = now + time;
         for (int count = 0; !events.empty() && events.begin()->first <= end; ++count) {
             require(count < 1'000'000, "the nodes flood each other");
             auto const event = events.extract(events.begin());
             now = event.key();
             event.mapped()();
+            if (after_event) after_event();
         }
         now = end;
     }
