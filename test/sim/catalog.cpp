@@ -210,6 +210,29 @@ BOOST_AUTO_TEST_CASE(the_loss_of_a_spare_host_is_not_blamed_for_groups_that_had_
     BOOST_TEST(combined_run{20019}.run() == "");
 }
 
+// (rule: one-failure-margin)
+BOOST_AUTO_TEST_CASE(hosts_that_refuse_each_other_refute_no_claim) {
+    struct scene : margin_fleet {
+        scene() : margin_fleet{1, {.hosts = 3}} {
+            has_clients = false;
+            BOOST_REQUIRE(settle());
+            auto const leader = catalog_leader();
+            auto const other = leader % 3 + 1;
+            auto const needed_by = [&](std::size_t n) {
+                return catalog(leader).status().hosts.at(n - 1).needed_by;
+            };
+            disturb(for_long);
+            net().reject(other, other % 3 + 1, now() + for_long);
+            run_for(timeouts(8));
+            BOOST_TEST(needed_by(leader) == groups().size() + 1);
+            check_claims(leader, {});
+            net().calm();
+            BOOST_TEST(poll(timeouts(20), [&] { return needed_by(leader) == 0; }));
+        }
+    };
+    BOOST_TEST(scene{}.failure() == "");
+}
+
 BOOST_AUTO_TEST_CASE(an_experiment_in_a_child_process_equals_its_replay) {
     combined_run r{1};
     BOOST_TEST(r.run() == "");

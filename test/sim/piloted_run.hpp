@@ -233,6 +233,10 @@ private:
         if (dice_.chance(1, 3)) {
             tell("disk filled", n);
             p_.fill_disk(n, dice_.chance(1, 2));
+        } else if (dice_.chance(1, 3)) {
+            auto followers = id_range{voters.begin(), voters.end()};
+            std::erase(followers, node_id{p_.leader()});
+            refuse_for(3 * dead_after, followers.front().value, followers.back().value);
         } else {
             for (auto const& m : e.members) {
                 if (site_of(e, m.who) != site_of(e, e.find(node_id{n})->who)) continue;
@@ -358,7 +362,10 @@ private:
             case 17:
             case 18: return fill_disk(n);
             case 19:
-            case 20: return refuse(n);
+            case 20: {
+                auto const d = up_to(2 * dead_after);
+                return refuse_for(d, n, any_node());
+            }
             default: ambush_ = [this] { disturb_change(); };
         }
     }
@@ -448,12 +455,10 @@ private:
         if (dice_.chance(1, 2)) cut_for(d, n, other);
         else p_.stall_link(n, other, d);
     }
-    void refuse(std::size_t n) {
-        auto const other = any_node();
-        if (other == n) return;
-        auto const d = up_to(2 * dead_after);
-        p_.note(concat({n, " and ", other, " refuse each other for ", d / milliseconds{1}}));
-        p_.refuse(n, other, d);
+    void refuse_for(duration d, std::size_t a, std::size_t b) {
+        if (a == b) return;
+        p_.note(concat({a, " and ", b, " refuse each other for ", d / milliseconds{1}}));
+        p_.refuse(a, b, d);
     }
     void move_to_other_zone(std::size_t n) {
         p_.servers.zones[n] = zone_name(dice_.below(zone_count));
