@@ -44,8 +44,8 @@ inline survey survey_of(sight const& found) {
             host.why_not_ready = "the leader cannot replicate to it";
         auto const view = s.members.value_or(service::cluster_view{});
         auto const* const self = view.find(s.id);
-        host.reports_links = !self || self->missing_links;
-        if (self && self->missing_links)
+        host.reports_links = self && self->missing_links;
+        if (host.reports_links)
             for (auto const id : *self->missing_links) host.links.push_back({id, false});
         seen_replica r{.host = s.id,
                        .cluster = s.cluster,

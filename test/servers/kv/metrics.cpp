@@ -94,6 +94,9 @@ BOOST_AUTO_TEST_CASE(monitors_are_told_how_a_server_is) {
     BOOST_TEST(scrape.find("autopilot") == scrape.npos);
     quorate::observers::exposition of_others;
     quorate::observers::put_autopilot(of_others, {.servers = {{{1}}}}, true);
+    quorate::node_status with_peer;
+    with_peer.members.push_back({{{2}, {}}, "n2:1"});
+    quorate::observers::put_node(of_others, with_peer);
     quorate::host_status linked;
     linked.links.emplace_back();
     quorate::observers::put_host(of_others, linked);
