@@ -59,7 +59,7 @@ BOOST_AUTO_TEST_CASE(what_is_unknown_of_a_member_is_null) {
         R"("waits_for_snapshot":false,"other_store":null,"repairs":false,"refuses":false,)"
         R"("round_trip_us":null,"client_address":null,"admin_address":null,)"
         R"("program_version":null,"level_known":null,"old_program":false,"witness":false,)"
-        R"("zone":null,"spare":false,"missing_links":null})"
+        R"("zone":null,"spare":false,"missing_links":[]})"
         "\n");
 }
 
