@@ -180,13 +180,14 @@ bool may_vote_for(state<Rules> const& s, member_id asker) {
     return !s.ballot.voted_for || s.ballot.voted_for == asker;
 }
 
-/// Whether this node leads, or hears its leader and has all that it knows to be committed.
+/// Whether this node leads, or hears its leader and has all that it knows to be committed. A
+/// follower with a full disk may get only heartbeats, which do not show what it lacks.
 template <class Rules>
 bool knows_present_members(state<Rules> const& s) {
     if (s.log.term_at(s.commit) != s.ballot.term) return false;
     if (std::holds_alternative<leader>(s.office)) return true;
     auto const* const f = s.following();
-    return f && hears_its_leader(s, *f) && s.leaders_commit <= s.commit;
+    return f && hears_its_leader(s, *f) && s.leaders_commit <= s.commit && !s.is_full;
 }
 
 /// The last committed entry, if the newest configuration is committed and `asker` is no member of

@@ -21,7 +21,10 @@ namespace quorate::inline v1::core {
 template <class Rules, class F>
 disk_level note_disk_levels(state<Rules>& s, F level_of) {
     auto* const l = std::get_if<leader>(&s.office);
-    if (!l) return disk_level::ample;
+    if (!l) {
+        s.is_full = disk_level::full <= level_of(s.self.id);
+        return disk_level::ample;
+    }
     auto const level_at = [&](std::size_t at) { return level_of(s.voters.members()[at].id); };
     auto worst = disk_level::low;
     for (std::size_t at = 0; at < l->peers.size(); ++at) {
