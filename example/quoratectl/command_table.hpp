@@ -292,11 +292,11 @@ inline constexpr command_row command_table[] = {
     {topic::catalog, "catalog rebuild", "[FILE] [gone HOST,...] [force]", runner_kind::hosts,
      "admin", "--wait", "replace a catalog that has lost its quorum",
      "It uses the hosts' reports, and FILE from 'catalog backup'. Never start the gone hosts with "
-     "their old directories again. First read doc/quoratectl.md.",
+     "their old directories again. First read doc/groups_operation.md.",
      "catalog rebuild today.catalog gone 1,2"},
     {topic::catalog, "catalog choose", "GROUPS on HOST [force]", runner_kind::hosts, "admin",
      "--wait", "keep that host's restored or recovered groups, and delete all other copies",
-     "The host's copies are suspended until then. First read doc/quoratectl.md.",
+     "The host's copies are suspended until then. First read doc/groups_operation.md.",
      "catalog choose 7 on 3"},
     {topic::placing, "add", "GROUPS HOST,... [force]", runner_kind::hosts, "admin",
      "--wait,--parallel", "make hosts voters of majority groups, such as after a restore",
@@ -320,7 +320,7 @@ inline constexpr command_row command_table[] = {
     {topic::placing, "drop", "GROUPS [on HOST,... [working]] [force]", runner_kind::hosts, "admin",
      "--wait,--parallel", "delete replicas that are orphans, outdated, stopped or empty",
      "With 'working', it deletes working replicas on those hosts too. That, several groups, and a "
-     "group's last copies need 'force'. First read doc/quoratectl.md.",
+     "group's last copies need 'force'. First read doc/hosts.md.",
      "drop 7"},
     {topic::placing, "address", "HOST [force]", runner_kind::hosts, "admin", "--wait,--parallel",
      "store a host's new peer address in all its groups",

@@ -101,10 +101,10 @@ public:
 
     executor_type get_executor() const { return engine_->executor(); }
 
-    /// Returns a client of one group of hosts (doc/groups.md), with its own session, `seen()` and
-    /// limits. It shares this client's strand, addresses and connections, one for each host. It
-    /// finds the group at its first call and follows its moves. While it has no calls, it sends
-    /// nothing and takes about 1.5 KiB. Each call of this function makes another client.
+    /// Returns a client of one group of hosts (doc/groups_clients.md), with its own session,
+    /// `seen()` and limits. It shares this client's strand, addresses and connections, one for each
+    /// host. It finds the group at its first call and follows its moves. While it has no calls, it
+    /// sends nothing and takes about 1.5 KiB. Each call of this function makes another client.
     ///
     /// The client that was made from the options is the parent of all these. Closing or destroying
     /// it closes them too; closing or destroying one of them affects no other. The objects may be

@@ -25,7 +25,7 @@
 namespace quorate::inline v1 {
 
 /// Runs one host of a sharded service, in which each group replicates a state machine `M`
-/// (doc/serve.md):
+/// (doc/groups.md):
 ///
 ///     int main(int argc, char** argv) { return quorate::serve_groups<shard>(argc, argv); }
 ///

@@ -66,6 +66,15 @@ class Rules(unittest.TestCase):
         [problem] = citations.check_paths({"a.md": text})
         self.assertIn("gone/run", problem)
 
+    def test_a_message_names_the_page_with_its_topic(self) -> None:
+        def problems(code: str, row: str = "") -> int:
+            return len(list(citations.check_pages({"include/quorate/a.hpp": code}, row)))
+        self.assertEqual(problems('"see doc/http.md"', "doc/http.md#sessions a.hpp"), 0)
+        self.assertEqual(problems('"see doc/http.md#sessions"  // doc/time.md'), 0)
+        self.assertEqual(problems('"see doc/time.md"', "doc/time.md#sessions a.hpp"), 1)
+        self.assertEqual(problems('"see doc/time.md"', "doc/http.md#sessions a.hpp"), 2)
+        self.assertEqual(problems("// doc/gone.md"), 1)
+
     def test_only_the_upgrade_page_and_the_formats_have_history(self) -> None:
         for text in "As in `9c4148f`.", "Servers of\n0.2 lack it.", "an older version of quorate":
             self.assertEqual(len(list(readme.check_history("doc/http.md", text))), 1, text)

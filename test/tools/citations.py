@@ -12,15 +12,21 @@ else belongs there follows the name, `(rule: outsiders-campaign; Z60)`. This fai
  - a case without a line in test/mutants/cases.txt;
  - a file, or a name in a file, that either names in backticks and that is not there;
  - a path in test/ that a page, a comment or a script names, and that is not there;
+ - a page that the code names, and that is not there;
+ - a message that names a page, unless test/tools/message_topics.txt has its topic, and that is
+   still a heading of the page;
  - DESIGN, a paper that no reader of the code has."""
 import functools
 import re
 import sys
 from collections.abc import Iterator
 
-from repository import ROOT, files_matching, find, report, source_files, without_comments
+from readme import anchors_of
+from repository import (COMMENT_OR_LITERAL, ROOT, files_matching, find, report, source_files,
+                        without_comments)
 
 RULES, CASES = "doc/contributing/rules.md", "test/mutants/cases.txt"
+TOPICS = "test/tools/message_topics.txt"
 # The first two are no text, and the last explains what it looks for.
 NOT_READ = files_matching("doc/pictures/*.png", "test/fuzz/corpus/", "test/tools/citations.py")
 # These name paths of other commits.
@@ -31,6 +37,7 @@ PATH = r"`((?:[\w.]+/)*\w+\.(?:hpp|cpp|txt|py|md))`"
 NAME = r"`([A-Za-z_]\w*)`"
 # A path from the root. One that continues with a variable or a wildcard counts up to its folder.
 TEST_PATH = r"(test/(?<![\w/.:-]test/)(?:[\w.-]+/)*(?:[\w.-]*\w(?![\w.-]*[\w*{$<%]))?)"
+PAGE = r"(?<![\w/])(doc/[\w/]+\.md(?:#[\w-]+)?)"
 
 Files = dict[str, str]  # texts by their paths from the root
 
@@ -97,6 +104,30 @@ def check_paths(files: Files) -> Iterator[str]:
             yield f"{place}: there is no {path}"
 
 
+def is_in_manual(link: str) -> bool:
+    page, _, anchor = link.partition("#")
+    return (ROOT / page).is_file() and (not anchor or anchor in anchors_of(ROOT / page))
+
+
+def check_pages(files: Files, table: str) -> Iterator[str]:
+    """Each line of the table has a heading, and the files whose messages send readers there."""
+    code = {name: text for name, text in files.items()
+            if name.startswith(("include/", "example/")) and ".md" in text}
+    rows = [line.split() for line in table.splitlines() if line.startswith("doc/")]
+    for place, link in [*find_all(PAGE, code), *((TOPICS, row[0]) for row in rows)]:
+        if not is_in_manual(link):
+            yield f"{place}: there is no {link}; name the page that has this topic now"
+    listed = {(name, link.partition("#")[0]) for link, *names in rows for name in names}
+    named = {(name.removeprefix("include/quorate/"), link)
+             for name, text in code.items() if name.endswith((".hpp", ".cpp"))
+             for part in COMMENT_OR_LITERAL.finditer(text) if not part[0].startswith("/")
+             for link in re.findall(PAGE, part[0]) if "#" not in link}
+    for name, page in sorted(named - listed):
+        yield f"{name}: a message names {page}; add the heading of its topic to {TOPICS}"
+    for name, page in sorted(listed - named):
+        yield f"{TOPICS}: no message of {name} names {page}"
+
+
 def main() -> int:
     files = {name: "" if name in NOT_READ else path.read_text(errors="replace")
              for name, path in source_files().items()}
@@ -104,7 +135,7 @@ def main() -> int:
     cases = re.findall(r"(?m)^(Z\d+[a-z]?) ", files[CASES])
     problems = [*check_rules(rules, files),
                 *check_entries(CASES, cases, find_all(r"\b(Z\d{2,}[a-z]?)\b", files)),
-                *check_names(files), *check_paths(files)]
+                *check_names(files), *check_paths(files), *check_pages(files, files[TOPICS])]
     return report("citations", problems, f"{len(rules)} rules", f"{len(cases)} cases")
 
 

@@ -21,6 +21,7 @@ import reference_page
 from repository import ROOT, blank, files_matching, find, pages, report
 
 INDEX = "doc/README.md"
+MOVED = "doc/addresses.md"  # only forwards the readers of released messages
 PROGRAM = (r"^(?: *<!-- from (?P<source>\S+) -->\n+)?"
            r" *```(?:cpp|python)\n(?P<code>(?:.*\n)*?) *```$")
 FENCED = re.compile(r"(?m)(?:<!-- run by (?P<test>\S+) -->\n)?"
@@ -95,7 +96,7 @@ def check_index(text: str) -> Iterator[str]:
     tables = "\n".join(re.findall(r"(?m)^\|.*$", text))
     for page in pages():
         count = tables.count(f"]({posixpath.relpath(page, 'doc')})")
-        if page not in ("README.md", INDEX) and count != 1:
+        if page not in ("README.md", INDEX, MOVED) and count != 1:
             yield f"{INDEX}: its tables have {page} {count} times, and not once"
 
 

@@ -20,7 +20,7 @@
 #include "catalog_table.hpp"
 #include "group_progress.hpp"
 
-/// The commands for hosts with a catalog (doc/quoratectl.md).
+/// The commands for hosts with a catalog (doc/groups_operation.md).
 namespace quoratectl {
 
 /// How a change has ended. Its JSON has the fields that it has without a catalog.

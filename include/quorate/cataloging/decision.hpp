@@ -103,13 +103,15 @@ inline step place(group_view const& g) {
     if (!g.leader && !(g.guide && g.decides(g.guide->seats, g.guide->quorum, may_vote)))
         return {step_kind::obstacle,
                 {},
-                "too few of its replicas run; start their hosts, or recover it (doc/groups.md)"};
+                "too few of its replicas run; start their hosts, or recover it "
+                "(doc/groups_operation.md)"};
     if (!g.leader && !may_elect(g, may_vote))
         return {
             step_kind::obstacle,
             {},
             "no running server can be elected, because its newest writes or a needed vote are on "
-            "another host; start that host with its disk, or recover the group (doc/groups.md)"};
+            "another host; start that host with its disk, or recover the group "
+            "(doc/groups_operation.md)"};
     if (!g.leader || g.leader->has_target || !g.leader->is_committed) return {};
     if (g.all.known.set.is_surveyed && (g.all.known.set.is_paused || g.all.is_halted)) return {};
     auto next = seat_planner{g}.next();

@@ -25,7 +25,7 @@ namespace quorate::inline v1::cataloging {
 inline constexpr char const* yielded_text =
     "this host serves nothing, because its new catalog has met an earlier catalog of the same "
     "hosts; keep its directory, and either rejoin those hosts with a new directory, or stop them "
-    "and run 'quoratectl catalog rebuild' (see \"Two catalogs\" in doc/groups.md)";
+    "and run 'quoratectl catalog rebuild' (see \"Two catalogs\" in doc/groups_operation.md)";
 
 /// A host as the member of a catalog. It stores which catalog the host obeys, and answers polls
 /// (rule: hosts-obey-one-catalog). Used on the host's strand. The host's other threads call

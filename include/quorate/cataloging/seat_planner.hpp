@@ -258,7 +258,7 @@ private:
             if (std::ranges::any_of(seats_, may_lead)) return {};  // it is handing over
             return {step_kind::obstacle, g_.leader->host,
                     "has a damaged replica, which is kept because no intact replica can take over; "
-                    "start the group's other hosts, or restore it (doc/repair.md)"};
+                    "start the group's other hosts, or restore it (doc/groups_operation.md)"};
         }
         for (auto const& s : seats_) {
             if (!g_.is_damaged(s)) continue;
@@ -275,7 +275,7 @@ private:
             }
             blocked = {step_kind::obstacle, s.who.id,
                        "has a damaged replica, which is kept because the group needs it, and no "
-                       "other host can take one; add a host, or see doc/repair.md"};
+                       "other host can take one; add a host, or see doc/groups_operation.md"};
         }
         return blocked;
     }

@@ -152,7 +152,7 @@ private:
                 add(s.troubles, {},
                     codecs::concat({"host ", id.value,
                                     " obeys another catalog; keep its directory, and "
-                                    "see \"Two catalogs\" in doc/groups.md"}));
+                                    "see \"Two catalogs\" in doc/groups_operation.md"}));
         if (work.troubled().contains(s.group))
             add(s.troubles, s.group, work.trouble_of(s.group).text);
         for (auto const group : work.troubled())

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Follows the recovery steps of doc/groups.md: hosts 3 and 4 are lost, and 1 and 2 survive.
+"""Follows the recovery of doc/groups_operation.md: hosts 3 and 4 are lost, and 1 and 2 survive.
 
 Groups 1 and 2 are on all four hosts, and each survivor recovers one. Group 3 keeps its quorum.
 

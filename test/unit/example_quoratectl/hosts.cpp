@@ -591,7 +591,7 @@ BOOST_FIXTURE_TEST_CASE(failures_name_what_to_do, four_hosts) {
     BOOST_TEST(!has(ctl::not_for_hosts_text(split("advise")), "--group"));
     add(1, {3, 2, 1});
     lose(3);
-    BOOST_TEST(!has(report("replace 3 4"), "doc/groups.md"));
+    BOOST_TEST(!has(report("replace 3 4"), "doc/groups_operation.md"));
     replica(1, 0).trouble = replica(1, 1).trouble = "orphan";  // they may yet elect a leader
     BOOST_TEST(plan("destroy 1") == "1 waits");
     lose(2);
@@ -601,7 +601,7 @@ BOOST_FIXTURE_TEST_CASE(failures_name_what_to_do, four_hosts) {
     seen.missing = missing;
     replica(1, 0).trouble = "leaderless";
     for (auto const* const line : {"replace 3 4", "backup d force"})
-        BOOST_TEST(has(report(line), "doc/groups.md"), line);
+        BOOST_TEST(has(report(line), "doc/groups_operation.md"), line);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -76,7 +76,7 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
         "this host restores all of them, and then serves them");
     add_replay_flags(t, f.process, "BACKUP",
                      "writes the one group of --groups to a new backup, without the commands that "
-                     "stop it, and exits (doc/repair.md)");
+                     "stop it, and exits (doc/groups_operation.md)");
     t.add("--groups", "LIST",
           "the groups to --restore, --salvage or --rehearse, such as 7,41-45. Do not restore a "
           "group that still runs",
@@ -95,7 +95,7 @@ inline flag_reader groups_into(std::vector<group_id>& out) {
           groups_into(f.except), flag_kind::action);
     t.add("--recover", "",
           "with --lost, also makes this host the only member of those groups. Committed writes may "
-          "be lost; read doc/groups.md first",
+          "be lost; read doc/groups_operation.md first",
           assign_to(f.recovers, true), flag_kind::action);
 }
 

@@ -136,7 +136,7 @@ int recover_groups_command(offline_host<Policies>& h) {
         print_line({groups_advice(reports, f.lost),
                     "Nothing was changed. Run this on each surviving host, and add --recover only "
                     "on the one whose log\nends in the highest term, and then at the highest "
-                    "index. Read doc/groups.md first."});
+                    "index. Read doc/groups_operation.md first."});
     print_line({reports.size(), writes ? " groups recovered" : " groups to recover"});
     return 0;
 }
@@ -154,7 +154,7 @@ inline char const* after_restore_text(process_options const& o) {
                "add GROUPS HOSTS";
     if (!is_listed(o))
         return "next: start this host without --restore. If the catalog knows these groups, choose "
-               "this host's\ncopies (doc/groups.md).";
+               "this host's\ncopies (doc/groups_operation.md).";
     return "next: run the same restore on every other server of --found, and then start all hosts "
            "without\n--restore. Their catalog adopts the groups, and replicates them.";
 }
@@ -211,8 +211,8 @@ int salvage_group_command(offline_host<Policies>& h) {
     while (o.salvage.size() > 1 && o.salvage.ends_with('/')) o.salvage.pop_back();
     auto const group = h.flags.groups.front();
     auto own = hosting::options_of_thread(h.options, hosting::thread_of(group, h.flags.threads));
-    auto const next =
-        "start this host again, and restore " + o.salvage + " on a new host (doc/repair.md)";
+    auto const next = "start this host again, and restore " + o.salvage +
+                      " on a new host (doc/groups_operation.md)";
     auto const make = [&](process_options const& in_scratch) {
         if (h.program.syncs) service::copy_database(own, group, in_scratch.directory);
         return h.maker_of(group)(in_scratch);

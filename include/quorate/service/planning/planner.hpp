@@ -309,7 +309,7 @@ private:
         std::erase_if(absent, [&](node_id id) { return group.on(id); });
         if (absent.empty() || 2 * absent.size() < voters || group.guide().is_abandoned()) return "";
         return "; it may have no quorum without " + hosts_name(absent) +
-               ": if that is permanent, see \"Backup and recovery\" in doc/groups.md";
+               ": if that is permanent, see \"Backup and recovery\" in doc/groups_operation.md";
     }
     /// Whether all replicas are orphans, and too few to elect a leader.
     static bool has_only_orphans(seen_group const& group) {
