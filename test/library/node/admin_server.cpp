@@ -215,12 +215,20 @@ BOOST_AUTO_TEST_CASE(a_reload_revokes_a_token_and_a_broken_file_changes_nothing)
     BOOST_TEST(snapshot(new_token) == 401);
     BOOST_TEST(snapshot(old_token) == 200);
     BOOST_TEST(o.log().find("reloading failed") != std::string::npos, o.log());
+    auto const shows = [&](char const* path, std::string const& token, char const* text) {
+        auto const answer =
+            ask(o.address, "GET", path, "", "Authorization: Bearer " + token + "\r\n");
+        return answer.body.find(text) != std::string::npos;
+    };
+    BOOST_TEST(shows("/v1/status", old_token, R"("reload_error":")"));
+    BOOST_TEST(shows("/metrics", old_token, "\nquorate_reload_failing 1\n"));
     write_secret(file, "ada admin certificate ada");
     BOOST_TEST(o.admin->reload().text.find("the port requests no client") != std::string::npos);
     write_secret(file, "ada admin token " + new_token);
     BOOST_TEST(!o.admin->reload());
     BOOST_TEST(snapshot(old_token) == 401);
     BOOST_TEST(snapshot(new_token) == 200);
+    BOOST_TEST(shows("/metrics", new_token, "\nquorate_reload_failing 0\n"));
 }
 
 // (rule: open-ports-need-consent)
