@@ -399,7 +399,7 @@ def damaged(f: Fleet, _: argparse.Namespace) -> None:
 
 
 def full(f: Fleet, given: argparse.Namespace) -> None:
-    """Host 3 is full, and gets no new entries. It stays ready, so its readers must be served."""
+    """Host 3 is full, and gets no new entries. Its readers must still be served."""
     f.start(1, 2, 3, more=["--dead-after=2s"])
     f.await_ready()
     f.ctl("create 1")
@@ -409,7 +409,6 @@ def full(f: Fleet, given: argparse.Namespace) -> None:
     host, path, key = f.servers[3], "/v1/groups/1/queries/get", {"key": "last"}
     until("the advice", lambda: "raise --max-live-bytes" in f.ctl("autopilot"))
     f.ctl("groups trouble", "host 3 is full")
-    f.await_ready()
     in_parallel([f.servers[1]], [(1, "last")], put)
     for target in path, f"{path}?unlike={'0' * 16}":
         status, body, location = until(

@@ -71,6 +71,9 @@ inline std::string why_not_ready(host_status const& status) {
         if (status.is_joining)
             return "this host is new: it waits for the catalog to admit it and to restore its "
                    "replicas; if this lasts, run 'quoratectl autopilot'";
+        if (status.is_catching_up && status.is_full)
+            return "this host is full, so its replicas cannot catch up; free disk space, or raise "
+                   "its limits";
         return status.is_catching_up ? "this host's replicas are still catching up" : "";
     }
     return status.state < run_state::running ? "this host is starting"

@@ -55,4 +55,14 @@ BOOST_AUTO_TEST_CASE(clients_are_not_led_to_a_witness) {
     BOOST_TEST((view.members == expected && !view.is_ready));
 }
 
+BOOST_AUTO_TEST_CASE(a_full_host_is_ready_unless_it_still_has_to_catch_up) {
+    quorate::host_status host;
+    host.state = quorate::run_state::running;
+    host.is_full = true;
+    host.is_catching_up = false;
+    BOOST_TEST(quorate::service::why_not_ready(host) == "");
+    host.is_catching_up = true;
+    BOOST_TEST(quorate::service::why_not_ready(host).starts_with("this host is full"));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
