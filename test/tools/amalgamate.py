@@ -202,7 +202,10 @@ def main() -> int:
                         help=f"only these parts and the parts they need: {', '.join(BUNDLES)}")
     parser.add_argument("file", type=pathlib.Path, help="the header to write")
     options = parser.parse_args()
-    options.file.write_text(amalgamate(parts.with_needs(options.only or list(BUNDLES))))
+    try:
+        options.file.write_text(amalgamate(parts.with_needs(options.only or list(BUNDLES))))
+    except OSError as error:
+        parser.error(str(error))
     return 0
 
 
