@@ -57,7 +57,22 @@ def complete_theme(app, error):
         file.write_text(re.sub(leads, lambda to: (folder / to[1]).read_text(), file.read_text()))
 
 
+def link_signatures(app, page, template, context, tree):
+    """Moves the links that follow a block of code in the reference into that block."""
+    def move(block):
+        code = block["code"]
+        for target, name in re.findall(r'href="([^"]+)".*?(\w+)</span></code>', block["links"]):
+            code = re.sub(rf'<span class="\w+">{name}</span>', rf'<a href="{target}">{name}</a>',
+                          code)
+        return code
+
+    if page.startswith("reference/"):
+        context["body"] = re.sub(r"(?s)(?P<code><pre>(?:(?!</pre>).)*</pre></div>\s*</div>)\s*"
+                                 r"<p>Uses: (?P<links>.*?)</p>", move, context["body"])
+
+
 def setup(app):
     sources = pages.make(pathlib.Path(app.srcdir))
     app.connect("html-collect-pages", lambda app: source_pages(app, sources))
+    app.connect("html-page-context", link_signatures)
     app.connect("build-finished", complete_theme)

@@ -11,6 +11,7 @@ CLOSING = {"(": ")", "[": "]", "{": "}"}
 OTHER = re.compile(r'//[^\n]*|/\*(?:.|\n)*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'')
 SCOPE = re.compile(r"(?:inline )?namespace\b([\w: ]*)\{")
 RECORD = re.compile(r"\b(?:struct|class|union|enum)\b[^;={]*$")
+USUAL_MEMBER = r"= (default|delete)$|\boperator(=|==|<=>)\(|^~"
 
 
 @dataclasses.dataclass
@@ -95,8 +96,7 @@ def read_declaration(text, begin):
 def is_worth_it(code, comment):
     """Neither what was declared before, nor what each type has and nothing is said of."""
     return not re.search(r"^static_assert|^extern|^template\s*<>|^[^(=]*\w(<.*>)?::[~\w]+\(", code
-                         ) and (comment or not re.search(r"= (default|delete)$|\boperator\b|^~",
-                                                         code))
+                         ) and (comment or not re.search(USUAL_MEMBER, code))
 
 
 def read_enumerators(text, space):

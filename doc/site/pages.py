@@ -6,10 +6,14 @@ import os
 import pathlib
 import re
 
+import links
 import reference
 import reference_page
+import repository
 
-ROOT = reference.ROOT
+ROOT = repository.ROOT
+# Keeps a page out of the navigation, which Sphinx renders anew for every page of the book.
+ORPHAN = "---\norphan: true\n---\n"
 # Not text, but code: fenced, or indented behind an empty line.
 CODE = re.compile(r"(?m)(^ *```(?:.*\n)*?^ *```$|(?<=\n\n)(?: {4}.*\n)+)")
 LINK = re.compile(r"(?P<text>!?\[(?:[^\[\]]|\[[^\]]*\])*\])"
@@ -31,14 +35,20 @@ class Book:
         for path in (ROOT / "doc").rglob("*"):
             if path.suffix in (".md", ".svg", ".png"):
                 self.places.setdefault(path, path.relative_to(ROOT / "doc").as_posix())
-        for path in ROOT.glob("example/*/README.md"):
-            self.places[path] = path.relative_to(ROOT).as_posix()
-        for header in reference.headers_with_pages():
-            self.places[ROOT / "include" / header.path] = reference.page_of(header.path)
+        for name in repository.pages():
+            self.places.setdefault(ROOT / name, name)
+        self.generated = {reference_page.PAGE: reference_page.full_page()}
+        for name, text in reference.pages().items():
+            path = repository.REFERENCE / name
+            self.places[path] = f"reference/{name}"
+            self.generated[path] = text if name == reference.INDEX else ORPHAN + text
+        for header in reference.paths_with_pages():
+            self.places[repository.INCLUDE / header] = f"reference/{links.page_of(header)}"
 
     def lead(self, text, path, page, anchor=""):
-        """A link to where a file of the repository stands in the book."""
-        if path in self.places:
+        """A link to where a file of the repository stands in the book. A header stands for
+        its page of the reference, except on that page."""
+        if path in self.places and (anchor or self.places[path] != page):
             to = os.path.relpath(self.places[path], pathlib.PurePath(page).parent)
             return f"{text}({to}{anchor})"
         return self.lead_to_source(text[1:-1], path, page)
@@ -64,8 +74,7 @@ class Book:
                 text = f"[{path.read_text().splitlines()[0].lstrip('# ')}]"
             return self.lead(text, path, page, link["anchor"] or "")
 
-        is_reference = origin == reference_page.PAGE
-        parts = CODE.split(reference_page.full_page() if is_reference else origin.read_text())
+        parts = CODE.split(self.generated.get(origin) or origin.read_text())
         parts[::2] = (LINK.sub(turn_link, part) for part in parts[::2])
         text = "".join(parts)
         if page == "concepts.md":
@@ -86,7 +95,7 @@ def navigation():
 def make(to):
     """Writes all pages, and gives the files that they lead to."""
     book = Book(to)
-    made = {page: text.encode() for page, text in reference.pages().items()}
+    made = {}
     for path, page in book.places.items():
         if path.suffix in (".svg", ".png"):
             made[page] = DARK.sub(b"", path.read_bytes())

@@ -1,126 +1,174 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""The pages of the book to which doc/reference.md leads: one for each header that has names in
-test/tools/public_names.txt, made of the declarations and comments of these names."""
-import dataclasses
-import functools
+"""Writes the pages of doc/reference/: one for each header that has names in
+test/tools/public_names.txt, and an index. The site has all, and the repository the central ones."""
 import itertools
-import pathlib
 import re
-import sys
-import textwrap
+from collections.abc import Iterable, Iterator
 
-import headers
+import api
+from api import Entry, Kind
+from headers import Declaration
+from links import Scope, is_committed, page_of, target_of
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / "test/tools"))
-import supported  # noqa: E402
-from names import name_of  # noqa: E402
-from repository import INCLUDE, code_of  # noqa: E402
-
-# Keeps a page out of the navigation, which Sphinx renders anew for every page of the book.
-ORPHAN = "---\norphan: true\n---\n"
-# The definition of a member class, such as `class steady::timer`. It is shown with the outer class.
-MEMBER_CLASS = re.compile(r"(?m)^(class|struct) \w+::")
-
-
-def headers_with_pages() -> list[supported.Header]:
-    return [header for header in supported.read().values() if header.names]
+INDEX = "README.md"
+NOTE = ("<!-- Written by `test/tools/reference_page.py --write` from the headers and "
+        "test/tools/public_names.txt. -->")
+# The words with which a function's comment begins the parts of its contract.
+LABEL = r"Signature|Errors|Further\s+errors|Rejections|Cancellation|Precondition|Throws"
+SAME_CONTRACT = re.compile(r"(?i)((?:signature, )?errors and cancellation) as `(\w+)`")
+UNITS = {r"(\d+)U?": r"\1", r"(\d+)U << 20U": r"\1 MiB", r"(\d+)U << 10U": r"\1 KiB",
+         r"std::chrono::seconds\{(\d+)\}": r"\1 s", r"std::chrono::milliseconds\{(\d+)\}": r"\1 ms"}
 
 
-def page_of(path: str) -> str:
-    name = path.removeprefix("quorate/").removesuffix(".hpp")
-    return f"reference/{name.replace('/', '_')}.md"
+def paths_with_pages() -> list[str]:
+    return [header.path for header in api.LISTED.values() if header.names]
 
 
-def prose(comment):
-    """A comment as Markdown. The rules and the documents that it names become links."""
-    def plain(text):
-        text = re.sub(r"<|\*(?![\w ]+\*)(?<!\w\*)", r"\\\g<0>", text)
-        text = re.sub(r"rule: ([a-z-]+)", r"rule: [\1](../contributing/rules.md#\1)", text)
-        return re.sub(r"doc/([\w/]+\.md)", r"[\1](../\1)", text)
-
-    parts = re.split(r"(`[^`]*`|(?m:^ {4}.*$))", comment)
-    parts[::2] = map(plain, parts[::2])
-    return "".join(parts)
+def row(*cells: str) -> str:
+    return "| " + " | ".join(" ".join(cell.split()).replace("|", r"\|") for cell in cells) + " |"
 
 
-def name(declaration: headers.Declaration) -> str:
-    """Empty for a specialization."""
-    known = name_of(code_of(declaration.code) + ";")
-    operator = re.search(r"operator[^\w(]+", declaration.code)
-    return known or (operator[0] if operator else "")
+def table(head: list[str], rows: Iterable[list[str]]) -> str:
+    return "\n".join([row(*head), "|---" * len(head) + "|", *(row(*cells) for cells in rows)])
 
 
-def members_of(declaration, level):
-    """Those without a comment together, the others as a list, and long ones with a heading."""
-    for is_bare, members in itertools.groupby(declaration.members, lambda m: not m.comment):
-        members = list(members)
-        if is_bare and (len(members) == 1 or declaration.code.startswith("enum")):
-            yield ", ".join(f"`{m.code}`" for m in members) + "\n"
-        elif is_bare:
-            yield "```cpp\n" + "".join(f"{m.code};\n" for m in members) + "```\n"
-        for member in () if is_bare else members:
-            term = re.sub(r"\s+", " ", member.code)
-            if len(member.comment) > 300:
-                yield entry(member, level + 1)
-            else:
-                meaning = textwrap.indent(prose(member.comment), "  ").lstrip()
-                yield f"`{term}`\n: {meaning}\n"
+def written_of(entry: Entry, scope: Scope) -> str:
+    """An entry's line in public_names.txt, whose own links are relative to doc/."""
+    return re.sub(r"(\[[^\]]*\]\()(?!\w+:)|`[^`]*`",
+                  lambda part: f"{part[1]}../" if part[1] else scope.prose(part[0]), entry.written)
 
 
-def entry(declaration, level):
-    """A declaration with a heading, and all that is in it."""
-    text = [f"{'#' * level} {name(declaration)}", ""]
-    is_record = re.search(r"(?m)^(struct|class|enum)", declaration.code)
-    if not re.fullmatch(r"(struct|class|enum class) \w+( : [\w:]+)?", declaration.code):
-        text += ["```cpp", declaration.code + ("" if is_record else ";"), "```", ""]
-    return "\n".join([*text, prose(declaration.comment), "", *members_of(declaration, level)])
+def summary_of(entry: Entry, outer: Scope) -> str:
+    scope = outer.inside(entry)
+    comment = api.first_sentence(entry.comment) if entry.anchor else entry.comment
+    return written_of(entry, scope) or scope.prose(comment)
 
 
-@functools.cache
-def named_declarations(path: str) -> list[tuple[str, headers.Declaration]]:
-    """What a header declares, with each name as the list has it. The comment of a namespace has an
-    empty name."""
-    return [("::".join([*d.space.split("::")[1:], name(d)]) if d.code else "", d)
-            for d in headers.read_header(INCLUDE / path)]
+def default_of(code: str) -> str:
+    """The initial value of an option, in the units of the manual."""
+    if re.fullmatch(r"(duration|std::u?int\d+_t) \w+\{\}", code):
+        return "0"
+    value = " ".join(code.partition("=")[2].split())
+    for pattern, text in UNITS.items():
+        if found := re.fullmatch(pattern, value):
+            return found.expand(text)
+    return value and f"`{value}`"
 
 
-def declarations_of(path: str, listed_name: str) -> list[headers.Declaration]:
-    """The overloads of a name, from the header itself or else from the nearest included one."""
-    for file in supported.with_includes(path):
-        if found := [d for its_name, d in named_declarations(file)
-                     if its_name == listed_name and not MEMBER_CLASS.search(d.code)]:
-            return found
-    sys.exit(f"{supported.LIST.name}: {path} does not provide {listed_name}")
+def member_table(kind: Kind, members: list[Entry], scope: Scope) -> str:
+    """A member without a heading shows its declaration, as does one without a summary."""
+    has_defaults = kind == Kind.FIELD and scope.entries[-1].name.endswith("options")
+    rows = []
+    for member in members:
+        code = member.declarations[0].code if member.declarations else member.name
+        summary = summary_of(member, scope)
+        if member.anchor:
+            title = member.title if member.name in api.SPECIAL_TITLES else f"`{member.name}`"
+            cells = [f"[{title}](#{member.anchor})",
+                     summary or scope.code(api.without_template(code))]
+        elif kind in (Kind.ENUMERATOR, Kind.REQUIREMENT):
+            cells = [f"`{code}`", summary]
+        else:
+            cells = [scope.code(code.partition("=")[0] if has_defaults else code), summary]
+        rows.append([cells[0], *[default_of(code)] * has_defaults, cells[1]])
+    head = [kind.value, *["Default"] * has_defaults, "Description"]
+    if not any(cells[-1] for cells in rows):
+        return table(head[:-1], (cells[:-1] for cells in rows))
+    return table(head, rows)
 
 
-def shown_declarations(header: supported.Header) -> list[headers.Declaration]:
-    """The listed ones in the order of the file, then those from included files, and then the
-    definitions of their member classes."""
-    own = [d for its_name, d in named_declarations(header.path)
-           if not d.code or its_name in header.names]
-    included = [d for listed_name in header.names
-                for d in declarations_of(header.path, listed_name) if d not in own]
-    return sorted(own + included, key=lambda d: bool(MEMBER_CLASS.search(d.code)))
+def paragraphs_of(comment: str) -> list[str]:
+    return re.split(rf"\n\n|(?<=\.)\s+(?=(?:{LABEL})\b)", comment)
 
 
-def page(header: supported.Header) -> str:
-    text = [f"# {header.path.removeprefix('quorate/')}", "", f"`#include <{header.path}>`", ""]
-    space = "quorate"
-    for declaration in shown_declarations(header):
-        if not declaration.code:
-            text += ["", prose(declaration.comment), ""]
-            continue
-        if declaration.space != space:
-            space = declaration.space
-            text += ["", f'<p class="space">namespace {space}</p>', ""]
-        if space == "quorate::driver":  # users instantiate the engine, and call none of its members
-            declaration = dataclasses.replace(declaration, members=[])
-        text.append(entry(declaration, 2))
-    return "\n".join(text)
+def labeled(paragraphs: list[str], scope: Scope) -> str:
+    text = scope.prose("\n\n".join(paragraphs))
+    text = re.sub(rf"(?:^|(?<=\n\n))({LABEL})\b(?!,\s+errors|\s+and\b)", r"**\1**", text)
+    return re.sub(r"\*\*(Errors|Further\s+errors)\*\*", r"[\g<0>](../errors.md)", text)
 
 
-def pages() -> dict[str, str]:
-    """The text of each page, by its place in the book."""
-    return {page_of(header.path): ORPHAN + page(header) for header in headers_with_pages()}
+def contract(comment: str, scope: Scope) -> Iterator[str]:
+    """A function's comment, with a paragraph for each part of its contract. Parts that it shares
+    with another function are quoted."""
+    yield labeled(paragraphs_of(comment), scope)
+    same = SAME_CONTRACT.search(" ".join(comment.split()))
+    if same and (other := scope.lookup(same[2])):
+        parts = ("further", *re.findall(r"\w{4,}", same[1].lower()))
+        shared = [text for text in paragraphs_of(other[1].comment)
+                  if text.lower().startswith(parts)]
+        yield "\n".join(f"> {line}".rstrip() for line in labeled(shared, scope).splitlines())
+
+
+def signatures(declarations: list[Declaration], scope: Scope) -> Iterator[str]:
+    """A block of code cannot have links, so they follow it. The site moves them into the block."""
+    codes = [api.signature_of(declaration) + ";" for declaration in declarations]
+    yield "\n".join(["```cpp", *codes, "```"])
+    if types := {name[0]: target for code in codes for name, target in scope.types_in(code)}:
+        yield "Uses: " + ", ".join(f"[`{name}`]({target})" for name, target in types.items())
+
+
+def section(entry: Entry, outer: Scope) -> Iterator[str]:
+    """The blocks of an entry, and then those of its members."""
+    scope = outer.inside(entry)
+    yield f"{'#' * (len(scope.entries) + 1)} {entry.title}"
+    yield written_of(entry, scope)
+    groups: list[list[Declaration]] = []  # an overload without a comment shares the previous one
+    for declaration in entry.declarations:
+        if declaration.comment or not groups:
+            groups.append([])
+        groups[-1].append(declaration)
+    for group in groups:
+        yield from signatures(group, scope)
+        if group is groups[0]:
+            for kind, members in itertools.groupby(entry.members, lambda member: member.kind):
+                yield member_table(kind, list(members), scope)
+        if entry.kind == Kind.FUNCTION:
+            yield from contract(group[0].comment, scope)
+        else:
+            yield scope.prose(group[0].comment)
+    for member in entry.members:
+        if member.anchor:
+            yield from section(member, scope)
+
+
+def page(path: str) -> str:
+    scope, entries = Scope(path), api.entries_of(path)
+    blocks = [f"# {path.removeprefix('quorate/')}", NOTE,
+              f"`#include <{path}>` · [Source](../../include/{path}) · "
+              f"[Reference](../reference.md) · [Index]({INDEX})",
+              *(scope.prose(d.comment) for name, d in api.named_declarations(path) if not name)]
+    if len(entries) > 2:
+        blocks.append(table(["Name", "Description"], (
+            [f"[`{entry.name}`](#{entry.anchor})", summary_of(entry, scope)] for entry in entries)))
+    blocks += [block for entry in entries for block in section(entry, scope)]
+    return "\n\n".join(filter(None, blocks)) + "\n"
+
+
+def index(paths: list[str]) -> str:
+    """All supported names, and the members that have a heading on the pages of these headers."""
+    places: dict[str, list[str]] = {}
+    for path in paths_with_pages():
+        for entry in api.entries_of(path):
+            text = f"`{entry.name}`" if "::" in entry.name else path.removeprefix("quorate/")
+            link = f"[{text}]({target_of(path, entry.anchor)})"
+            places.setdefault(entry.name.split("::")[-1], []).append(link)
+            for member in entry.members if path in paths else ():
+                if member.anchor and member.name.isidentifier() and member.title == member.name:
+                    link = f"[`{entry.name}`]({target_of(path, member.anchor)})"
+                    places.setdefault(member.name, []).append(link)
+    letters = {letter: list(names) for letter, names in itertools.groupby(
+        sorted(places, key=str.lower), lambda name: name[0].upper())}
+    blocks = ["# Index", NOTE,
+              "The names of [the reference](../reference.md), by header, namespace or class.",
+              " ".join(f"[{letter}](#{letter.lower()})" for letter in letters)]
+    for letter, names in letters.items():
+        blocks += [f"## {letter}",
+                   "\n".join(f"- `{name}`: {', '.join(places[name])}" for name in names)]
+    return "\n\n".join(blocks) + "\n"
+
+
+def pages(only_committed: bool = False) -> dict[str, str]:
+    """The text of each page, by its file name."""
+    paths = [path for path in paths_with_pages() if is_committed(path) or not only_committed]
+    return {INDEX: index(paths)} | {page_of(path): page(path) for path in paths}

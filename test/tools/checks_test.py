@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Tests that the checks enforce the table of structure.py. The faults exist only in memory."""
+"""Tests that the checks enforce the table of structure.py, and what the reference shows. The faults
+exist only in memory."""
 import unittest
 from unittest import mock
 
@@ -10,9 +11,11 @@ import layers
 import names
 import parts
 import readme
+import reference_page
 import repository
 import structure
 import tidy
+from reference_page import api, reference
 
 
 def banned_in(path: str, code: str) -> bool:
@@ -122,6 +125,40 @@ class Faults(unittest.TestCase):
         with (mock.patch.dict(repository.header_texts(), header),
               mock.patch.object(names, "current_headers", header.keys)):
             self.assertIn("quorate::sim::a", "".join(names.check_namespaces()))
+
+
+class Reference(unittest.TestCase):
+    def test_the_page_of_node(self) -> None:
+        page = reference.page("quorate/node.hpp")
+        self.assertIn("class Policies = default_policies>\nclass node;", page)
+        self.assertNotIn("not compile", page)
+        self.assertEqual(page.count("\n### async_propose\n"), 1)
+        self.assertIn("| [`status`](#status) | Returns", page)
+        section = page.partition("### async_open\n")[2].partition("###")[0]
+        for text in "`store_not_found`", "`address_in_use`", "(#async_bootstrap)":
+            self.assertIn(text, section)
+
+    def test_defaults_of_options(self) -> None:
+        page = reference.page("quorate/node/options.hpp")
+        for name, default in ("leader_wait", "0"), ("entry_bytes_max", "16 MiB"):
+            self.assertIn(f"(#{name}) | {default} |", page)
+
+    def test_a_parameter_is_no_link(self) -> None:
+        scope = reference.Scope("quorate/node.hpp")
+        self.assertEqual([name[0] for name, _ in scope.types_in("f(node_id term, role r)")],
+                         ["node_id", "role"])
+
+    def test_line_for_a_missing_member(self) -> None:
+        header = api.LISTED["quorate/node.hpp"]
+        with mock.patch.dict(header.members["node"], gone="Was removed."):
+            self.assertRaisesRegex(SystemExit, "no member gone", api.listed_entry, header, "node")
+
+    def test_changed_and_left_over_pages(self) -> None:
+        texts = {path: path.read_text() for path in repository.REFERENCE.glob("*.md")}
+        changed, left_over = (repository.REFERENCE / name for name in ("node.md", "client.md"))
+        texts[changed] += "."
+        del texts[left_over]
+        self.assertEqual(list(reference_page.outdated(texts)), [changed, left_over])
 
 
 if __name__ == "__main__":

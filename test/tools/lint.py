@@ -140,8 +140,10 @@ def check_types(files: list[str]) -> list[str]:
     if files and not (MYPY / "mypy").exists():  # newer releases may find more, so they are named
         run([sys.executable, "-m", "pip", "install", "--quiet", "--target", str(MYPY),
              "mypy==2.5.0", "redis==8.2.1"])
-    return [run(["env", f"PYTHONPATH={MYPY}", sys.executable, "-m", "mypy", "--strict",
-                 "--untyped-calls-exclude=redis", f"--cache-dir={MYPY}/cache", name])
+    # The site's scripts import modules of test/tools, and the older doc/site/headers.py.
+    return [run(["env", f"PYTHONPATH={MYPY}", "MYPYPATH=doc/site:test/tools", sys.executable, "-m",
+                 "mypy", "--strict", "--follow-imports=silent", "--untyped-calls-exclude=redis",
+                 "--untyped-calls-exclude=headers", f"--cache-dir={MYPY}/cache", name])
             for name in files]
 
 

@@ -20,7 +20,7 @@ from structure import BUNDLES, LAYERS, former_headers, header_layers, needs_betw
 PICTURE = ROOT / "doc/pictures/parts.svg"
 PAGE = ROOT / "doc/vendoring.md"
 TABLE = re.compile(r"(?m)^\| Part \|.*\n(?:\|.*\n)+")
-SIZE = re.compile(r"(?<=\| )[\d,]+(?= \|)")
+SIZE = re.compile(r"(?<=\| )[\d,]+(?= \|)|(?<=\()[\d,]+(?=\))")  # in a cell or in parentheses
 TOLERANCE = 0.2  # so that an ordinary commit need not update the sizes
 
 
@@ -52,10 +52,15 @@ def copy(names: list[str], directory: pathlib.Path) -> None:
     shutil.copy(ROOT / "LICENSE", directory)
 
 
+def rounded(size: float) -> str:
+    """To two significant digits."""
+    return f"{int(float(f'{size:.2g}')):,}"
+
+
 def sizes(names: set[str]) -> list[str]:
-    """Lines and kilobytes, rounded to two significant digits."""
+    """Lines and kilobytes."""
     text = "".join(header_texts()[header] for header in headers_of(names)).encode()
-    return [f"{int(float(f'{size:.2g}')):,}" for size in (text.count(b"\n"), len(text) / 1000)]
+    return [rounded(text.count(b"\n")), rounded(len(text) / 1000)]
 
 
 def paths_of(bundle: str) -> list[str]:

@@ -8,8 +8,9 @@ builds: its pieces, divided by lines that hold only `// ...`, are whole lines of
 A piece may be indented differently, because a block in a list is. Every link to a file of the
 repository leads to one, and to a heading that it has. The tables of doc/README.md have each page
 once. Each other block of the README follows a line <!-- run by PATH --> that names its test.
-doc/examples.md lists each example. Only the upgrade page and the formats name commits and old
+example/README.md lists each example. Only the upgrade page and the formats name commits and old
 versions of quorate."""
+import functools
 import pathlib
 import posixpath
 import re
@@ -18,7 +19,7 @@ import textwrap
 from collections.abc import Iterator
 
 import reference_page
-from repository import ROOT, blank, files_matching, find, pages, report
+from repository import REFERENCE, ROOT, blank, files_matching, find, pages, report, unique_anchor
 
 INDEX = "doc/README.md"
 MOVED = "doc/addresses.md"  # only forwards the readers of released messages
@@ -66,11 +67,13 @@ def check_blocks(page: str, text: str) -> Iterator[str]:
             yield f"{page}: this is C++, and its block does not say so:\n{code}"
 
 
+@functools.cache
 def anchors_of(path: pathlib.Path) -> set[str]:
     """The headings of a document, as they appear in a link."""
-    headings = re.findall(r"(?m)^#+ (.*)$", FENCED.sub("", path.read_text()))
-    plain = (re.sub(r"\[([^\]]*)\]\([^)]*\)", r"\1", heading) for heading in headings)
-    return {re.sub(r"[^\w\- ]", "", heading.lower()).strip().replace(" ", "-") for heading in plain}
+    anchors: set[str] = set()
+    for heading in re.findall(r"(?m)^#+ (.*)$", FENCED.sub("", path.read_text())):
+        unique_anchor(re.sub(r"\[([^\]]*)\]\([^)]*\)", r"\1", heading), anchors)
+    return anchors
 
 
 def check_links(page: str, text: str) -> Iterator[str]:
@@ -108,8 +111,8 @@ def check_readme(text: str) -> Iterator[str]:
 
 def check_examples(text: str) -> Iterator[str]:
     for name in sorted({path.split("/")[1] for path in files_matching("example/*/*.*")}):
-        if f"](../example/{name})" not in text:
-            yield f"doc/examples.md: does not list example/{name}"
+        if f"]({name})" not in text:
+            yield f"example/README.md: does not list example/{name}"
 
 
 def check_history(page: str, text: str) -> Iterator[str]:
@@ -128,11 +131,13 @@ def check_history(page: str, text: str) -> Iterator[str]:
 def main() -> int:
     texts = pages()
     problems = [*check_readme(texts["README.md"]), *check_index(texts[INDEX]),
-                *check_examples(texts["doc/examples.md"])]
+                *check_examples(texts["example/README.md"])]
     for page, text in texts.items():
         problems += [*check_blocks(page, text), *check_links(page, text),
                      *check_history(page, text)]
     problems += check_links("doc/reference.md", reference_page.full_page())
+    for path in sorted(REFERENCE.glob("*.md")):
+        problems += check_links(f"doc/reference/{path.name}", FENCED.sub("", path.read_text()))
     count = sum(len(re.findall(PROGRAM, text, re.M)) for text in texts.values())
     if count == 0:
         problems.append("README.md: shows no program")

@@ -1,32 +1,55 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Makes doc/reference.md from public_names.txt. The site's form of that page also describes each
-name, from that list or its header. Fails if the page is outdated, or a description is missing."""
+"""Writes doc/reference.md, the pages of doc/reference/ and include/quorate/README.md from the
+headers and public_names.txt. The site's form of the first also describes each name. Without
+--write, it fails if a page is outdated. It always fails if a description is missing."""
 import argparse
 import itertools
+import pathlib
+import posixpath
 import re
 import sys
 import textwrap
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
+import include_readme
+import parts
 import supported
-from repository import ROOT
+from repository import REFERENCE, ROOT, report
 from tidy import LINE_COLUMNS_MAX
 
 sys.path.insert(0, str(ROOT / "doc/site"))
+import api  # noqa: E402
+import links  # noqa: E402
 import reference  # noqa: E402
 
 PAGE = ROOT / "doc/reference.md"
 INTRODUCTION = """\
 <!-- Written by `test/tools/reference_page.py --write` from test/tools/public_names.txt. -->
 
-These are the supported headers and names. Most programs need only `#include <quorate.hpp>`. All
-names are in namespace `quorate`, and a supported class includes its public members. Each header
-links to its declarations and their full comments. On the site that `doc/build` makes, this page
-also has [a description of each name](../test/tools/public_names.txt), which may limit the support.
+| To look up | Read |
+|---|---|
+| Starting a node, writing and reading | [`node`](reference/node.md) |
+| Options and their defaults | [`node_options`](reference/node_options.md), \
+[`core_options`](reference/options.md), [`default_policies`](reference/node_policies.md) |
+| What a state machine must and may have | [`state_machine`](reference/state_machine.md) |
+| Your own quorum rule | [`rule_of`](reference/quorums_rule_of.md), \
+[`votes`](reference/quorums_votes.md), [the guide](quorums.md#writing-a-rule) |
+| Quorum types | [the built-in types](#quorum-systems), \
+[`quorum_system`](reference/quorum_system.md) |
+| The protocol without I/O | [`raw_node`](reference/raw_node.md) |
+| Calling a service | [`client`](reference/client.md) |
+| Any name | [Index](reference/README.md) |
 
-**Everything else may change** in any release: other headers, and other names in the headers below.
+The supported headers and names follow, and then [what is promised](#promises) about them. Most
+programs need only `#include <quorate.hpp>`. All names are in namespace `quorate`, and a supported
+class includes its public members. The site that `doc/build` makes has a page for every header, and
+[a description of each name](../test/tools/public_names.txt), which may limit the support."""
+PROMISES = """\
+## Promises
+
+**Everything else may change** in any release: other headers, and other names in the headers above.
 If a public member has a type that is not listed here, do not rely on the name of that type.
 
 **Structs may gain fields at the end.** This applies to options, statuses, reports and events. Read
@@ -45,70 +68,97 @@ the rest of the header supported.
 fields. Their sources use internal headers, so if you copy one of these programs, expect to adapt
 your copy when you upgrade quorate.
 """
-# Citations of safety rules and test cases mean nothing to a user.
-CITATION = re.compile(r" \((?:rule:|Z\d)[^)]*\)")
 
 
-def first_sentence(comment: str) -> str:
-    text = CITATION.sub("", " ".join(comment.split("\n\n")[0].split()))
-    parts = re.split(r"(`[^`]*`)", re.split(r"(?<=[.?]) ", text)[0])
-    parts[::2] = (part.replace("<", r"\<") for part in parts[::2])  # or Markdown sees HTML
-    return "".join(parts)
-
-
-def description_of(header: supported.Header, name: str) -> str:
-    declarations = reference.declarations_of(header.path, name)
-    description = header.names[name] or first_sentence(declarations[0].comment)
+def description_of(path: str, entry: api.Entry) -> str:
+    description = entry.written or api.first_sentence(entry.comment)
     if not description:
-        sys.exit(f"{header.path}: {name} has no description: give it a /// comment, or write one "
+        sys.exit(f"{path}: {entry.name} has no description: give it a /// comment, or write one "
                  f"line in {supported.LIST.name}")
     return description
 
 
-def row(*cells: str) -> str:
-    return "| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |"
+def check_descriptions() -> None:
+    """Each name needs one, and so does each member on a page of the repository."""
+    for path in reference.paths_with_pages():
+        for entry in api.entries_of(path):
+            if entry.name in api.LISTED[path].names:
+                description_of(path, entry)
+            for member in entry.members if links.is_committed(path) else ():
+                if member.kind != api.Kind.ENUMERATOR:
+                    description_of(f"{path}: {entry.name}", member)
+
+
+def target_of(path: str, anchor: str = "") -> str:
+    return posixpath.normpath(f"reference/{links.target_of(path, anchor)}")
+
+
+def wrapped(text: str, indent: str = "") -> str:
+    return textwrap.fill(text, LINE_COLUMNS_MAX, subsequent_indent=indent, break_long_words=False,
+                         break_on_hyphens=False)
+
+
+def without_html(text: str) -> str:
+    return re.sub(r"(`[^`]*`)|<", lambda match: match[1] or r"\<", text)
 
 
 def block_of(header: supported.Header) -> str:
     """A table of the names of a header, or a paragraph if it has none."""
-    link = f"[{header.path}](../include/{header.path})"
-    if header.names:
-        rows = (row(f"`{name}`", description_of(header, name)) for name in header.names)
-        return "\n".join([row(link, header.description), "|---|---|", *rows])
-    if not header.description:
-        sys.exit(f"{supported.LIST.name}: {header.path} needs names or a description")
-    return textwrap.fill(f"{link}: {header.description}", LINE_COLUMNS_MAX,
-                         break_long_words=False, break_on_hyphens=False)
+    link = f"[{header.path}]({target_of(header.path)})"
+    if not header.names:
+        return wrapped(f"{link}: {header.description}")
+    return reference.table([link, header.description], (
+        [f"[`{entry.name}`]({target_of(header.path, entry.anchor)})",
+         entry.written or without_html(description_of(header.path, entry))]
+        for entry in api.entries_of(header.path) if entry.name in header.names))
 
 
 def item_of(header: supported.Header) -> str:
-    names = ", ".join(f"`{name}`" for name in header.names)
-    return textwrap.fill(f"- [{header.path}](../include/{header.path}): "
-                         f"{names or header.description}", LINE_COLUMNS_MAX,
-                         subsequent_indent="  ", break_long_words=False, break_on_hyphens=False)
+    if not (text := ", ".join(f"`{name}`" for name in header.names) or header.description):
+        sys.exit(f"{supported.LIST.name}: {header.path} needs names or a description")
+    # The dash is added last, so that a long link stays on its line.
+    return "- " + wrapped(f"  [{header.path}]({target_of(header.path)}): {text}", "  ").lstrip()
 
 
 def page(show: Callable[[supported.Header], str] = item_of, separator: str = "\n") -> str:
-    blocks = ["# Reference", INTRODUCTION.rstrip()]
-    for topic, headers in itertools.groupby(supported.read().values(), lambda h: h.topic):
+    blocks = ["# Reference", INTRODUCTION]
+    for topic, headers in itertools.groupby(api.LISTED.values(), lambda h: h.topic):
         blocks += [f"## {topic}", separator.join(map(show, headers))]
-    return "\n\n".join(blocks) + "\n"
+    return "\n\n".join([*blocks, PROMISES])
 
 
 def full_page() -> str:
     return page(block_of, "\n\n")
 
 
+def files() -> dict[pathlib.Path, str]:
+    return {PAGE: page(), include_readme.PAGE: include_readme.text(),
+            **{REFERENCE / name: text for name, text in reference.pages(True).items()}}
+
+
+def outdated(texts: dict[pathlib.Path, str]) -> Iterator[pathlib.Path]:
+    """The files that differ, are missing or are left over. Counts of lines may be a little off."""
+    for path, text in texts.items():
+        is_current = parts.is_current if path == include_readme.PAGE else str.__eq__
+        if not path.exists() or not is_current(path.read_text(), text):
+            yield path
+    yield from sorted(set(REFERENCE.glob("*.md")) - set(texts))
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--write", action="store_true", help="write the page")
-    full_page()  # exits if a description is missing
-    if parser.parse_args().write:
-        PAGE.write_text(page())
-    elif not PAGE.exists() or PAGE.read_text() != page():
-        sys.exit("doc/reference.md is out of date: run test/tools/reference_page.py --write")
-    print("reference: doc/reference.md is current")
-    return 0
+    parser.add_argument("--write", action="store_true", help="write the pages")
+    writes = parser.parse_args().write
+    check_descriptions()
+    texts = files()
+    for path in list(outdated(texts)) if writes else ():
+        if path in texts:
+            path.write_text(texts[path])
+        else:
+            path.unlink()
+    problems = [f"{path.relative_to(ROOT)} is out of date: run test/tools/reference_page.py --write"
+                for path in outdated(texts)]
+    return report("reference", problems, f"{len(texts)} pages")
 
 
 if __name__ == "__main__":

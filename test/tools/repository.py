@@ -11,6 +11,7 @@ from typing import NamedTuple
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 INCLUDE = ROOT / "include"
+REFERENCE = ROOT / "doc/reference"
 DIRECTIVE = re.compile(r"\n[ \t]*#(?:.*\\\n)*.*")
 # Each alternative begins with a literal character, which lets the search skip all others quickly.
 COMMENT_OR_LITERAL = re.compile(r'R"(\w*)\((?s:.*?)\)\1"|"[^"\\\n]*(?:\\.[^"\\\n]*)*"'
@@ -25,8 +26,10 @@ def header_texts() -> dict[str, str]:
 
 
 def pages() -> dict[str, str]:
-    """The text of the README, the pages of doc/ and those of examples, by path from the root."""
-    paths = [ROOT / "README.md", *sorted((ROOT / "doc").rglob("*.md")),
+    """The text of each page of the manual, by path from the root. The generated pages of
+    doc/reference/ are not among them."""
+    paths = [*(ROOT / top / "README.md" for top in ("", "example", "include/quorate", "test")),
+             *sorted(path for path in (ROOT / "doc").rglob("*.md") if path.parent != REFERENCE),
              *sorted(ROOT.glob("example/*/README.md"))]
     return {path.relative_to(ROOT).as_posix(): path.read_text() for path in paths}
 
@@ -87,6 +90,17 @@ def find(pattern: str, name: str, text: str) -> Iterator[tuple[str, re.Match[str
     for match in re.finditer(pattern, text, re.M):
         line = text.count("\n", 0, match.start()) + 1
         yield f"{name}:{line}", match
+
+
+def unique_anchor(heading: str, taken: set[str]) -> str:
+    """The anchor that GitHub and the site give to a page's next heading. Adds it to `taken`."""
+    anchor = plain = re.sub(r"[^\w\- ]", "", heading.lower()).strip().replace(" ", "-")
+    count = 0
+    while anchor in taken:
+        count += 1
+        anchor = f"{plain}-{count}"
+    taken.add(anchor)
+    return anchor
 
 
 def blank(match: re.Match[str]) -> str:

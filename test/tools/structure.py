@@ -4,7 +4,7 @@
 
 A part consists of layers. Each header belongs to one layer, and may include only that layer and the
 layers that it needs. What a part or a bundle needs follows from its layers. After a change, run
-`test/tools/parts.py --write`, which updates the manual.
+`test/tools/parts.py --write` and `test/tools/reference_page.py --write`, which update the manual.
 
 Lists are separated by blanks. Paths are below include/quorate/, and each must match a header. If
 several match, a file takes precedence over a pattern, and a pattern over the deepest folder."""
@@ -261,6 +261,33 @@ PARTS = {
          "fleet": Layer("sim/fleet*.hpp", f"{HOST} core machines piloting laws testing sim",
                         "fleet")},
         allows={Ban.TYPE_ERASURE: "sim/fleet.hpp"}),
+}
+
+# The job of each folder of include/quorate/, for its README.
+FOLDERS = {
+    "core": "the Raft protocol, without I/O",
+    "quorums": "quorum systems, and checks of their safety",
+    "membership": "configurations, and plans to change them",
+    "analysis": "availability and load of quorum systems",
+    "raw": "connects the core to a program's own loop",
+    "driver": "connects the core to disk, network and state machine",
+    "node": "a node's options, status and helpers",
+    "machines": "sessions and other wrappers of state machines",
+    "timing": "the replicated clock",
+    "codecs": "serialization",
+    "log_stores": "where the log is stored",
+    "snapshot_stores": "where snapshots are stored",
+    "transports": "TCP, TLS and other connections",
+    "clocks": "sources of time",
+    "observers": "logging and metrics",
+    "backups": "taking and restoring backups",
+    "piloting": "the autopilot",
+    "hosting": "many groups in one process",
+    "cataloging": "the catalog, which places groups on hosts",
+    "service": "servers, clients and HTTP",
+    "testing": "conformance kits",
+    "sim": "the simulator",
+    "macros": "hides foreign macros from the headers",
 }
 
 # Released manuals use these names, so they stay, although they do not follow the parts.
