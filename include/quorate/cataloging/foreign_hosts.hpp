@@ -7,6 +7,7 @@
 #include <map>
 #include <quorate/cataloging/messages.hpp>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/log_stores/memory.hpp>
 #include <quorate/node/start.hpp>
 #include <set>
 #include <string>
@@ -37,16 +38,31 @@ inline bool shares_list(binding const& own, std::vector<first_member> const& lis
            });
 }
 
+/// False also if the log is compacted, because the missing entries may have been commands.
+inline bool is_without_commands(log_stores::memory const& log) {
+    bool is_without = !log.base().index;
+    for (log_index at{1}; is_without && at <= log.last(); at = next(at)) {
+        entry_runs one;
+        log.load(at, 1, 1, one);
+        for (auto const& run : one)
+            for_each_entry(run, [&](entry_view const& e) {
+                if (e.header.kind == entry_kind::command) is_without = false;
+            });
+    }
+    return is_without;
+}
+
 /// Whether this claim shows that `own` is a second catalog, whose host must stop serving
-/// (rule: second-catalogs-yield). The founder decides, and the other hosts follow.
+/// (rule: second-catalogs-yield). The founder decides, and the other hosts follow. `is_unused` is
+/// true if it knows that no group of `own` has a command.
 inline bool must_yield(binding const& own, bool is_restored, node_id from, claim const& c,
-                       std::vector<first_member> const& list = {}) {
+                       std::vector<first_member> const& list = {}, bool is_unused = false) {
     if (own.hosts.contains(from)) return c.has_yielded && c.catalog.uuid == own.catalog.uuid;
     if (!own.is_on_probation() || !are_rivals(own.catalog, c.catalog)) return false;
     // Hosts without a leader may be all that is left of the service that a restore replaces.
     if (std::ranges::includes(c.hosts, own.hosts)) return c.has_leader || !is_restored;
-    // A retired host may have been given the list of the service that has replaced its own.
-    return c.has_leader && !is_restored && shares_list(own, list, c);
+    // Retired hosts may have been given the list of the service that has replaced their own.
+    return is_unused && c.has_leader && !is_restored && shares_list(own, list, c);
 }
 
 /// The hosts of other catalogs that a host has heard lately. Pure.

@@ -119,6 +119,17 @@ public:
         agent_.change_leader();
         advance();
     }
+    /// Whether this host's replicas show that none of the catalog's groups has had a command.
+    /// Reports do not tell that, so it needs a replica of each group that `known` counts.
+    bool is_unused(catalog_status const& known) const {
+        auto const& n = known.groups;
+        if (!known.is_complete || n.destroying + n.destroyed != 0) return false;
+        auto const paused = replicas_.pause();
+        auto groups = replicas_.groups();
+        std::erase(groups, bound_.catalog.group);
+        return groups.size() == n.creating + n.live &&
+               std::ranges::all_of(groups, [this](group_id g) { return agent_.is_unused(g); });
+    }
     bool may_yield() const { return bound_.catalog.uuid && !next_ && !bound_.has_yielded(); }
     /// Suspends all replicas until the next switch, and deletes nothing
     /// (rule: second-catalogs-yield). Precondition: `may_yield()`.

@@ -12,6 +12,7 @@
 #include <memory>
 #include <optional>
 #include <quorate/cataloging/configurations.hpp>
+#include <quorate/cataloging/foreign_hosts.hpp>
 #include <quorate/cataloging/host_replicas.hpp>
 #include <quorate/cataloging/messages.hpp>
 #include <quorate/cataloging/report_table.hpp>
@@ -109,6 +110,11 @@ public:
         else if (view->has_stopped)
             r.state = is_suspended(group) ? replica_state::suspended : replica_state::stopped;
         return r;
+    }
+    /// Whether the replica is current, and its log shows that the group has never had a command.
+    bool is_unused(group_id group) const {
+        if (host().options.witness || describe(group).state != replica_state::current) return false;
+        return is_without_commands(replicas_.image_of(group)->log);
     }
     /// Whether the replica is gone. Otherwise it begins to delete it, if the order allows that both
     /// now and after the node has stopped (rule: deletion-needs-proof).

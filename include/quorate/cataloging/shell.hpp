@@ -332,16 +332,27 @@ private:
                                  "directory and its --found list"}),
                  true});
         }
-        if (!member_->may_yield() ||
-            !must_yield(own, member_->manifest().has_value(), from, c, options_.hosts))
-            return;
+        auto const yields = [&] {
+            // A replica that has just found its leader may not know yet that it lacks entries.
+            bool const is_unused = unused_since_ && *unused_since_ + times_.election <= now();
+            return must_yield(own, member_->manifest().has_value(), from, c, options_.hosts,
+                              is_unused);
+        };
+        if (!member_->may_yield() || !yields()) return;
         auto const paused = replicas_.pause();
-        if (has_closed_thread_) return;
+        check_use();
+        if (has_closed_thread_ || !yields()) return;
         out_.lines.push_back({yielded_text, true});
         stop_leading();
         member_->yield_to_rival();
         claim_at_ = {};
         show_own_status();
+    }
+    void check_use() {
+        bool const matters = !foreign_.empty() && member_->bound().is_on_probation();
+        hosting::paused_threads const paused{matters ? replicas_.team() : nullptr};
+        if (!matters || has_closed_thread_ || !member_->is_unused(status())) unused_since_.reset();
+        else if (!unused_since_) unused_since_ = now();
     }
     /// While two catalogs are linked, each host tells all others which one it obeys. It always
     /// tells the listed hosts that its catalog lacks, because no other message would reach them.
@@ -351,6 +362,7 @@ private:
         foreign_.forget_before(now() - times_.silence());
         auto const foreign = foreign_.ids();
         show_foreign(foreign);
+        check_use();
         auto const& own = member_->bound();
         claim const brief{.catalog = own.catalog, .has_yielded = own.has_yielded()};
         if (foreign.empty() && !own.has_yielded()) {
@@ -695,6 +707,7 @@ private:
     referral referred_;
     status_copy received_;
     foreign_hosts foreign_;
+    std::optional<duration> unused_since_;  ///< see `member::is_unused`
     duration claim_at_{};
     duration share_at_{};
     bool has_warned_ = false;  ///< of a short list

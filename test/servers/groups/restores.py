@@ -4,6 +4,7 @@
 """Hosts that were restored or wiped serve no second copy of a group, and miss no group."""
 import argparse
 import os
+import time
 
 from cluster import Server, expect, until
 from operation import Trial, check, in_parallel, new_trial, put, timed
@@ -179,6 +180,18 @@ def wiped_list(trial: Trial) -> None:
         await_text(server, "this host serves nothing")
 
 
+def expect_both_sides(old: Server, new: Server, *foreign: int) -> None:
+    """Watches `new` for six election timeouts after `old` has a leader. To yield takes two."""
+    await_foreign(new, *foreign)
+    until("the old catalog's leader", lambda: old.get("/v1/catalog")["leader"])
+    until(f"{new} to serve", lambda: serves(new))
+    end = time.monotonic() + 3
+    while time.monotonic() < end:
+        expect("serves nothing" not in new.get("/v1/catalog")["text"], "the new service stops")
+        time.sleep(0.1)
+    expect(f"\nquorate_catalog_foreign_hosts {len(foreign)}\n" in new.get("/metrics"), "no alert")
+
+
 def new_list(trial: Trial) -> None:
     """Hosts 1 to 3 get the list of host 4, which has founded a catalog with it meanwhile."""
     trial.cluster.add_flags("--election-timeout", 500, "--stable-after", 600, "--create", trial.all)
@@ -195,10 +208,20 @@ def new_list(trial: Trial) -> None:
     await_foreign(new, 1)
     await_foreign(old[0], 4)
     await_text(new, "host 1 obeys another catalog")
-    in_parallel([new], [(group, "new") for group in ALL], put)
-    expect(serves(new) and "\nquorate_catalog_foreign_hosts 1\n" in new.get("/metrics"), "no alert")
 
+    # One write makes it a real service, also after a restart.
+    in_parallel([new], [(GROUPS, "new")], put)
     start(trial, 2, 3)
+    expect_both_sides(old[0], new, 1, 2, 3)
+    new.restart()
+    expect_both_sides(old[0], new, 1, 2, 3)
+    in_parallel([new], [(GROUPS, "new")], check)
+
+    kill(trial, 1, 2, 3)
+    new.wipe()
+    new.start().await_ready()
+    until("its empty groups", lambda: new.status()["groups"] == GROUPS and serves(new))
+    start(trial, 1, 2, 3)
     await_text(new, "this host serves nothing")
     until("its replicas to stop", lambda: not serves(new))
     expect(new.status()["groups"] == GROUPS, "it has deleted replicas")
@@ -210,9 +233,25 @@ def new_list(trial: Trial) -> None:
         await_foreign(server)
 
 
+def write_without_the_founder(trial: Trial) -> None:
+    """Host 1 returns with the list of hosts 2 to 4, whose only write their founder has not seen."""
+    trial.cluster.add_flags("--election-timeout", 500, "--stable-after", 600, "--create", trial.all)
+    old, founder, new = trial.servers[1], trial.servers[2], trial.cluster.select([2, 3, 4])
+    old.start("--found", old.member()).await_ready()
+    old.kill()
+    trial.cluster.add_flags("--found", trial.cluster.members(2, 3, 4))
+    start(trial, 2, 3, 4)
+    await_placement(founder, GROUPS, replicas=3, hosts=3)
+    founder.kill()
+    in_parallel(new[1:], [(GROUPS, "new")], put)
+    start(trial, 1, 2)
+    expect_both_sides(old, founder, 1)
+    in_parallel(new, [(GROUPS, "new")], check)
+
+
 def main() -> None:
     parts = {p.__name__: p for p in (missing_share, accepted_mix, second_restores, second_catalog,
-                                     wiped_list, new_list)}
+                                     wiped_list, new_list, write_without_the_founder)}
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")

@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <quorate/cataloging/foreign_hosts.hpp>
+#include <quorate/driver/entry_batch.hpp>
 #include <string>
 #include <vector>
 #include "scene.hpp"
@@ -22,10 +23,11 @@ struct two_catalogs {
     binding own{.catalog = {{2, 2}}, .hosts = addresses({1, 2})};
     claim other{{{1, 1}}, addresses({1, 2, 3, 4}), true};
     std::vector<first_member> list{{{1}, "h:1"}, {{2}, "h:2"}};
+    bool is_unused = true;
 
     two_catalogs() { own.suspended[binding::probation_mark] = {}; }
     bool yields_to(std::uint64_t host, bool is_restored = false) const {
-        return cataloging::must_yield(own, is_restored, {host}, other, list);
+        return cataloging::must_yield(own, is_restored, {host}, other, list, is_unused);
     }
 };
 
@@ -72,6 +74,32 @@ BOOST_FIXTURE_TEST_CASE(a_retired_host_with_the_new_list_stops_no_service, share
     other.has_leader = true;
     own.suspended.clear();
     BOOST_TEST(!yields_to(3));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_catalog_with_data_yields_to_no_list, shared_list) {
+    is_unused = false;
+    BOOST_TEST(!yields_to(3));
+    other.hosts = addresses({1, 2, 3});  // the other catalog has recorded its hosts
+    BOOST_TEST(yields_to(3));
+}
+
+BOOST_AUTO_TEST_CASE(only_a_whole_log_shows_that_a_group_had_no_command) {
+    log_stores::memory log;
+    auto const append = [&](entry_kind kind) {
+        bytes_view const payload;
+        log.append(driver::seal_run({{1}, next(log.last())}, kind, {&payload, 1}));
+    };
+    append(entry_kind::blank);
+    append(entry_kind::blank);
+    BOOST_TEST(is_without_commands(log));
+    append(entry_kind::command);
+    BOOST_TEST(!is_without_commands(log));
+    append(entry_kind::blank);
+    BOOST_TEST(!is_without_commands(log));
+    log_base base{{{1}, {3}}, {}};
+    base.configurations.push_back({{{1}, {1}}, {}});
+    log.reset_to(base);
+    BOOST_TEST(!is_without_commands(log));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_catalog_does_not_yield_to_the_hosts_that_it_lists, shared_list) {
