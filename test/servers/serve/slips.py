@@ -167,8 +167,32 @@ def hosts() -> None:
             "/v1/groups/1/queries/get", {"key": "a"})[1].get("result") == "b")
 
 
+def silent_wipes() -> None:
+    """A member whose connections stay open counts as reachable for a while, although an empty
+    server has taken its address (rule: asked-before-admitted)."""
+    with Cluster(STOCK, "--election-timeout", "1s", quoratectl=CTL) as cluster:
+        relays = cluster.add_relays()
+        leader = cluster.bootstrap().settle()
+        id = cluster.others(leader)[0].id
+        address = relays[id].at
+        for first in "add", "replace":
+            old, new = cluster[id], cluster.add(id)
+            new.dir, new.advertised = cluster.folder / first, address
+            until("the empty server runs", new.start("--join").status)
+            relays[id].target = new.peer
+            old.pause()
+            done = cluster.try_ctl(first, id, address, "--wait", 1, at=[leader.id])
+            assert done.returncode != 0, done
+            old.kill()
+            assert "nothing was done" not in cluster.ctl("replace", id, address, at=[leader.id])
+            leader = cluster.settle()
+        for verb, server in ("replace", new), ("add", new), ("add", leader):
+            assert "nothing was done" in cluster.ctl(verb, server.id, server.advertised)
+
+
 os.chdir(temporary_folder())
 mistyped_directories()
 nodes()
 hosts()
+silent_wipes()
 print("slips: ok")

@@ -127,8 +127,8 @@ struct transfer {
 template <class Quorum>
 struct change {
     wanted_membership<Quorum> wanted;
-    /// If this is set, nothing changes. The new nodes are only asked who they are, and the report's
-    /// text is the zone that this one announces.
+    /// If this is set, nothing changes. This node and the new ones are only asked who they are, and
+    /// the report's text is the zone that this one announces.
     node_id zone_of{};
     bool falls_back = false;  ///< only `wanted.quorum` counts; see node::async_fall_back
     change_operation op{};

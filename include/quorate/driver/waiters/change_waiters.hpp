@@ -69,11 +69,11 @@ public:
         if (auto bad = check(raft)) return end(bad.code, std::move(bad.text));
         // Any other node asks the core at once, which refuses and says why.
         bool const leads = raft.leader() == raft.self();
+        zone_of_ = zone_of;
         questions_ =
             leads && !wanted_->force ? questions_about(*raft.configuration()) : open_questions{};
         asks_ = true;
         give_up_ = give_up;
-        zone_of_ = zone_of;
         go_on(now);
     }
 
@@ -365,11 +365,25 @@ private:
             auto const* known = now.current.find(m.id);
             bool const is_there = known && (!m.store || m.store == known->who.store) &&
                                   (m.address.empty() || m.address == known->address);
+            // Any store may answer for a member, so that a wiped one is reported at once.
+            if (is_there && m.id == zone_of_ && known->who != pump_.raft()->self())
+                all.add(m.id, known->address, {});
             if (is_there) continue;
             auto const& address = m.address.empty() && known ? known->address : m.address;
             all.add(m.id, address, m.store ? m.store : known ? known->who.store : incarnation{});
         }
         return all;
+    }
+    [[gnu::cold]] void end_with_zone() {
+        if (pump_.raft()->leader() != pump_.raft()->self()) return end(errc::not_leader, "");
+        auto const answer = questions_.store_of(zone_of_);
+        for (wanted_member const& m : wanted_->members)
+            if (m.id == zone_of_ && m.store && answer && *answer != m.store)
+                return end(errc::leader_not_ready,
+                           codecs::concat({"membership change: node ", m.id.value,
+                                           " answers with another store, which the leader has not "
+                                           "connected to yet; try again"}));
+        end(errc::ok, questions_.zone_of(zone_of_));
     }
     /// Asks who has not answered, or asks the core for the change.
     [[gnu::cold]] void go_on(instant now) {
@@ -383,8 +397,7 @@ private:
         auto const& raft = *pump_.raft();
         // The configuration may have changed while this node asked.
         if (auto bad = check(raft)) return end(bad.code, std::move(bad.text));
-        if (zone_of_ && raft.leader() != raft.self()) return end(errc::not_leader, "");
-        if (zone_of_) return end(errc::ok, questions_.zone_of(zone_of_));
+        if (zone_of_) return end_with_zone();
         if (((raft.configuration()->era.level | wanted_->level) & levels::with_zones) != 0)
             for (wanted_member& m : wanted_->members)
                 if (auto zone = questions_.zone_of(m.id); !m.zone && !zone.empty())

@@ -72,8 +72,9 @@ public:
     bool may_be_possible_soon() const { return missed_; }
     /// Whether the membership is already as requested; note() says what it is.
     bool is_done() const { return is_done_; }
-    /// Whether the rule needs the zone of the request's new server. Then `wanted()` only serves to
-    /// ask that server; repeat the request with its `announced_zone`.
+    /// Whether the request's server must answer first: the rule needs its zone, or it seems to be a
+    /// member already. Then `wanted()` only serves to ask that server; repeat the request with its
+    /// `announced_zone`.
     bool needs_zone() const { return needs_zone_; }
     /// The node that has to catch up, for an error.
     std::string const& newcomer() const { return newcomer_; }
@@ -219,7 +220,13 @@ private:
                    (r.verb == cluster_verb::replace ? ": start it instead of replacing it"
                                                     : ": check that it runs");
         }
-        return done(text + ", and it answers");
+        // `reachable` outlasts a quick wipe (rule: asked-before-admitted).
+        find(r.id)->store = old.what.who.store;
+        return now_.committed && must_ask(r) ? "" : done(text + ", and it answers");
+    }
+    bool must_ask(cluster_request const& r) {
+        needs_zone_ = !r.plan && !r.announced_zone;
+        return needs_zone_;
     }
     /// The membership is as requested. That counts only once it is committed.
     [[gnu::cold]] std::string done(std::string const& state) {
@@ -459,8 +466,7 @@ private:
         if (!zone.empty()) find(r.id)->zone = zone;
         else if (r.plan && !votes(r.id))
             add_note("this assumes that " + name(r.id) + " has no zone; name one with 'plan zone'");
-        needs_zone_ = !r.plan && !r.announced_zone;
-        return !needs_zone_;
+        return !must_ask(r);
     }
     /// These voters as they will be after the change.
     [[gnu::cold]] std::vector<first_member> new_voters(std::vector<node_id> const& ids,

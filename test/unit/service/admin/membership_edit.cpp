@@ -66,6 +66,11 @@ edited<Quorum> apply(quorate::membership_report<Quorum> const& now,
                      service::cluster_request const& r) {
     service::membership_edit<Quorum> e{now};
     auto const error = e.apply(r);
+    if (e.needs_zone()) {
+        auto answered = r;
+        answered.announced_zone = "";
+        return apply<Quorum>(now, answered);
+    }
     return {e.wanted(), error.text, e.note(), e.may_be_possible_soon(), e.is_done(), e.newcomer()};
 }
 template <class Quorum>
@@ -294,6 +299,19 @@ BOOST_AUTO_TEST_CASE(a_repeated_request_succeeds_once_it_is_committed) {
         BOOST_TEST((again.done && is(again.note, "nothing was done")), w[0] << again.error);
         now.committed = false;
         BOOST_TEST((!edit(now, w).done && edit(now, w).soon), w[0]);
+    }
+}
+
+// (rule: asked-before-admitted)
+BOOST_AUTO_TEST_CASE(a_member_must_answer_before_a_repeated_request_succeeds) {
+    auto now = report(majority::of(1, 2, 3), 3);
+    now.former_members = std::vector<quorate::member_id>{{{3}, {8, 3}}};
+    for (auto const& w : {words{"ADD", "3", "h:3"},
+                          {"REPLACE", "3", "h:3"},
+                          {"REPLACE", "3", "h:3", "STORE", "00000000000000090000000000000003"}}) {
+        service::membership_edit<majority> e{now};
+        BOOST_TEST(!e.apply(std::get<service::cluster_request>(service::parse_cluster(w))));
+        BOOST_TEST((e.needs_zone() && !e.is_done()), w[0]);
     }
 }
 
