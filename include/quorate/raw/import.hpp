@@ -26,8 +26,12 @@ constexpr incarnation as_importer(incarnation store) {
     return {(import_mark << 16U) | ((store.high + 1) & 0xFFFFU), store.low};
 }
 
-/// The UUID follows from the store, so a start recognizes the snapshot of an interrupted import.
-constexpr cluster_id imported_cluster(incarnation store) { return {store.high, store.low}; }
+/// The new UUID follows from the store and the `lost` cluster, if there is one. So a start
+/// recognizes the snapshot of an interrupted import, and a recovery that is already complete.
+constexpr cluster_id imported_cluster(incarnation store, cluster_id lost) {
+    constexpr std::uint64_t factor = 0x9E37'79B9'7F4A'7C15;
+    return {store.high, store.low + factor * (lost.low + factor * lost.high)};
+}
 
 /// An import lasts until its snapshot has replaced the log.
 inline bool is_importing(hard_state const& s) { return is_importer(s.self.store) && !s.joined; }

@@ -101,7 +101,9 @@ private:
     char const* import_problem() const {
         bool const is_marked = state && is_importer(state->self.store);
         bool const has_imported = is_marked && state->joined;
-        if (lost && !has_imported && (lost != cluster() || !newest.last()))
+        bool const is_repeat =
+            has_imported && cluster() == imported_cluster(state->self.store, lost);
+        if (lost && !is_repeat && (lost != cluster() || !newest.last()))
             return "recover_from_lost_quorum: the storage has no log of that cluster; check the "
                    "storage, and pass the survivor's status().cluster";
         if (has_data && cluster() && !applied && !has_imported)
@@ -174,8 +176,8 @@ public:
 
     /// Leaves the cluster `lost` for good, which is the node's `status().cluster`. The node applies
     /// its whole log, including uncommitted entries, and then acts as after `import_state`. Writes
-    /// that this log lacks are lost. Once the new cluster exists, the same call does nothing.
-    /// Otherwise the node stops with store_foreign unless its storage has a log of that cluster.
+    /// that this log lacks are lost. The call does nothing if this node's last recovery was from
+    /// `lost`. Otherwise the node stops with store_foreign unless it has a log of that cluster.
     void recover_from_lost_quorum(cluster_id lost) {
         if (!lost && !log_.error)
             log_.error = {errc::option_invalid,

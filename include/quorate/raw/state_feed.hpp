@@ -45,7 +45,7 @@ public:
     [[gnu::cold]] failure check(protocol<Rules> const& p, snapshot_header const& header) const {
         auto const& own = p.log().state();
         bool const is_first =
-            p.is_importing() && header.cluster == imported_cluster(own.self.store);
+            p.is_importing() && header.cluster == imported_cluster(own.self.store, own.cluster);
         if (header.cluster != own.cluster && !is_first)
             return {errc::store_foreign,
                     "the snapshot does not belong to the cluster of this node's log; delete it"};
@@ -176,7 +176,8 @@ private:
             return {p.envelope().cluster, raft.current_term(), raft.base_at(applied_)};
         auto& [at, configuration] = p.first_snapshot();
         if (!at.index) at.index = applied_ = next(applied_);
-        snapshot_header first{imported_cluster(raft.self().store), at.term, {at, {}}};
+        auto const& own = p.log().state();
+        snapshot_header first{imported_cluster(own.self.store, own.cluster), at.term, {at, {}}};
         first.base.configurations.push_back({at, configuration});
         return first;
     }

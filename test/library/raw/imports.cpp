@@ -192,6 +192,35 @@ BOOST_AUTO_TEST_CASE(a_survivor_gives_its_whole_log_to_a_new_cluster) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(only_the_last_recovery_can_be_repeated) {
+    cluster c;
+    auto const start = [&](cluster_id lost) {
+        c[1].lost = lost;
+        c[1].start();
+        return c[1].flush();
+    };
+    auto const create = [&] {
+        c[2].wipe();
+        c[3].wipe();
+        c.wire.clear();
+        c.begin_bootstrap(1);
+        c.run_and_fetch(400);
+        BOOST_REQUIRE(c[1].has_ended(c.last_tag));
+        return c[1].raft->status().cluster;
+    };
+    load_data(c[1], "old");
+    auto const first = create();
+    BOOST_CHECK(start({1, 2}) == errc::store_foreign);
+    BOOST_CHECK(start(first) == errc::ok);
+    auto const second = create();
+    BOOST_CHECK(start({first.high + 1, first.low}) == errc::store_foreign);
+    BOOST_CHECK(start({first.high, first.low + 1}) == errc::store_foreign);
+    BOOST_CHECK(start(second) == errc::ok);
+    auto const third = create();
+    BOOST_CHECK(start(first) == errc::store_foreign);
+    BOOST_CHECK(start(second) == errc::ok && c[1].raft->status().cluster == third);
+}
+
 BOOST_AUTO_TEST_CASE(a_survivor_leaves_its_cluster_before_it_applies_anything) {
     cluster c;
     c.bootstrap();
