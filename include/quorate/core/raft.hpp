@@ -466,11 +466,7 @@ public:
         return core::is_awake(s_);
     }
     /// Frees the memory of the queues that are empty. The value of the core does not change.
-    void release_memory()
-        requires Rests
-    {
-        core::release_memory(s_);
-    }
+    void release_memory() { core::release_memory(s_); }
     /// Whether this node is a leader or follower at rest.
     bool is_resting() const { return core::is_resting(s_); }
 

@@ -18,13 +18,15 @@ public:
     /// Counts bytes that have passed through a buffer.
     void add(std::uint64_t bytes) { bytes_ += bytes; }
 
-    /// True once for each period with less than a quarter of the highest load. A single time would
-    /// not do, because a buffer may still be in use then.
+    /// True once for each period with less than a quarter of the peak load. Each such period halves
+    /// the peak, so the node retries a few times for buffers that were in use, and then stops.
     bool take_quiet_period(instant now, duration election_timeout) {
         if (now < period_end_) return false;
         period_end_ = now + period_timeouts * election_timeout;
         if (peak_ < bytes_) peak_ = bytes_;
-        return std::exchange(bytes_, 0) < peak_ / 4;
+        bool const is_quiet = std::exchange(bytes_, 0) < peak_ / 4;
+        if (is_quiet) peak_ /= 2;
+        return is_quiet;
     }
 
 private:
@@ -32,7 +34,7 @@ private:
 
     instant period_end_;
     std::uint64_t bytes_ = 0;  // in this period
-    std::uint64_t peak_ = 0;   // of any period
+    std::uint64_t peak_ = 0;
 };
 
 }  // namespace quorate::inline v1::raw

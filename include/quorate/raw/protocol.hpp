@@ -270,6 +270,7 @@ public:
 private:
     [[gnu::cold]] void shrink() {
         log_.shrink(options_.cache_bytes_max);
+        raft_.release_memory();
         outbox_.shrink();
         requests_.shrink();
         runs_.clear();

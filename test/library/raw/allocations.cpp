@@ -108,8 +108,7 @@ BOOST_AUTO_TEST_CASE(an_idle_node_frees_the_memory_of_a_burst_and_of_a_catch_up)
     c[3].is_cut_off = false;
     c.run(2500);
     BOOST_REQUIRE(c[1].has_ended(c.last_tag) && c[3].state == c[1].state);
-    BOOST_TEST(heap_of(c[1]) < 200'000U);  // the core keeps 16 bytes for each write in flight
-    for (std::uint64_t const id : {2U, 3U}) BOOST_TEST(heap_of(c[id]) < 50'000U);
+    for (std::uint64_t const id : {1U, 2U, 3U}) BOOST_TEST(heap_of(c[id]) < 50'000U);
 }
 
 BOOST_AUTO_TEST_CASE(writes_and_reads_allocate_nothing_with_1_in_flight) { check_steady_state(1); }

@@ -85,6 +85,9 @@ BOOST_AUTO_TEST_CASE(buffers_are_freed_after_a_burst_and_not_under_a_steady_load
     };
     for (std::uint64_t const bytes : {1000U, 600U, 9000U}) BOOST_CHECK(!frees_after(bytes));
     for (std::uint64_t const bytes : {1000U, 0U}) BOOST_CHECK(frees_after(bytes));
+    // The lower load has become the steady one.
+    for (int i = 0; i < 10; ++i) BOOST_CHECK(!frees_after(1000));
+    BOOST_CHECK(frees_after(0));
 }
 
 // (rule: read-round-comes-after)
