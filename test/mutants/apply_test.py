@@ -9,7 +9,7 @@ import unittest
 import apply
 import killers
 
-ADVICE = "test/mutants/run BUILD writes matrix.txt anew (doc/contributing/testing.md)"
+ADVICE = "test/mutants/run BUILD writes matrix.txt anew (test/mutants/README.md)"
 HEADER = """#define A_HPP
 int f(int x) {
     if (x == 1) return g(x, x + 1);

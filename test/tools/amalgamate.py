@@ -10,12 +10,15 @@ or need another library:
   QUORATE_WITH_RAW_NODE raw_node, which needs no macro in a header without the part node
   QUORATE_WITH_ROCKSDB  the log store over RocksDB
   QUORATE_WITH_TLS      the transport over OpenSSL
-  QUORATE_WITH_SERVICE  server, admin_server, client and the JSON mapping; they need Boost.JSON
-  QUORATE_WITH_SERVE    those and serve; this compiles Boost.JSON, so only one file may define it
+  QUORATE_WITH_SERVICE  server, admin_server, client and the JSON mapping; they need Boost.JSON.
+                        Also threaded_node, which needs no macro in a header without the part client
+  QUORATE_WITH_SERVE    those and serve, and with QUORATE_WITH_HOST also serve_groups; this compiles
+                        Boost.JSON, so only the file with main may define it
 
 If QUORATE_SEPARATE_COMPILATION is defined, the header only declares the engine. The one file that
-compiles the engine must also define QUORATE_WITH_ENGINE (doc/compile_time.md). Likewise,
-QUORATE_SEPARATE_HOST goes with QUORATE_WITH_HOST_ENGINE, and QUORATE_SEPARATE_CLIENT with
+compiles the engine must also define QUORATE_WITH_ENGINE, or QUORATE_WITH_RULES_ENGINE for
+rule_policies (doc/compile_time.md). Likewise, QUORATE_SEPARATE_HOST goes with
+QUORATE_WITH_HOST_ENGINE (the part hosted), and QUORATE_SEPARATE_CLIENT with
 QUORATE_WITH_CLIENT_ENGINE."""
 import argparse
 import pathlib
