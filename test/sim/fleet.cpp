@@ -196,29 +196,28 @@ BOOST_AUTO_TEST_CASE(a_replica_that_moves_away_and_back_is_another_store) {
     BOOST_TEST(g.oracle().dropped() == 2U);
 }
 
-// The replica catches up one entry at a time, so it sees its removal just before its admission.
+// The replica hears of its removal just before its admission.
 // (rule: only-removed-replicas-are-dropped)
 BOOST_AUTO_TEST_CASE(a_replica_that_is_admitted_again_while_it_stops_is_kept) {
     auto o = hosts(3);
-    o.cluster.core.message_entries_max = 1;
     int restarts = 0;
     for (std::uint64_t seed = 1; seed <= 60; ++seed) {
-        o.cluster.cpu.most = microseconds{20} * seed;
         open_fleet f{o, seed};
         auto& g = f.group();
         auto const leader = g.leader();
         auto const n = leader % 3 + 1;
         auto const node = f.at(n).node->find(g.id());
         auto const store = node->status().store;
-        f.isolate(n);
         f.move(g, {{leader}, {n % 3 + 1}});
+        auto const asks = [&] { return node->status().role == role::pre_candidate; };
+        BOOST_REQUIRE(f.run_while(f.timeouts(5), asks));
+        f.at(n).cpu_latency.most = milliseconds{2};
+        f.run_for(microseconds{100} * seed);
         wanted_membership<sim::fleet_quorum> again{
             sim::members_of<wanted_member>(g.id(), first_three()), first_three(), {}, true};
         again.members[n - 1].store = store;
         g.node(f.refresh(g).leader()).async_change_membership(again, [](error_code, auto const&) {
         });
-        f.run_for(milliseconds{10});
-        f.calm();
         f.run_for(seconds{1});
         auto const now = f.at(n).node->find(g.id());
         if (now && now != node && now->status().store == store) ++restarts;

@@ -252,13 +252,14 @@ bool answers_this_campaign(state<Rules> const& s, candidate const& c, message co
 
 template <class Rules>
 void on(state<Rules>& s, message const& m, messages::vote_reply const& answer, effects& out) {
+    auto* c = std::get_if<candidate>(&s.office);
+    bool const is_current = c && answers_this_campaign(s, *c, m, answer);
+    if (is_current) s.removed = std::max(s.removed, answer.removed);
     // A later campaign of this node must be in a term that others can still enter
     // (rule: higher-term-is-learnt).
     if (!answer.granted && s.ballot.term < answer.voter_term)
         return adopt_term(s, answer.voter_term, out);
-    auto* c = std::get_if<candidate>(&s.office);
-    if (!c || !answers_this_campaign(s, *c, m, answer)) return;
-    s.removed = std::max(s.removed, answer.removed);
+    if (!is_current) return;
     if (s.is_removed()) return become_follower(s, {}, out);
     if (m.from == s.self) c->stored = true;
     count_vote(s, m.from, answer.granted ? candidate::answer::granted : candidate::answer::refused,

@@ -527,12 +527,6 @@ public:
         if (s_.incoming) note_fetched(*s_.incoming, done, of, now);
     }
 
-    /// A chunk has arrived, perhaps a duplicate. The wanted ones may follow it on a slow link, so
-    /// this node does not repeat its requests yet (rule: only-real-progress-counts).
-    void chunk_arrived(instant now) {
-        if (s_.incoming) s_.incoming->moved = now;
-    }
-
     /// A snapshot that was fetched is durable here, and a fresh machine is loaded from it. `there`
     /// are the configurations in its head. The result says what to do with that machine.
     installation installed(snapshot_id const& what, std::vector<logged_configuration<Quorum>> there,

@@ -36,6 +36,7 @@ struct ignored {
     bool snapshots = false;  ///< no log is cut at its front
     /// The longest lease of all systems; what is older than the wait for it does not matter.
     quorate::duration lease{};
+    bool removals = false;  ///< no node is removed
 };
 
 /// Of new voters that learn: is their round short enough, and do they stand still?
@@ -272,6 +273,10 @@ private:
         add_snapshots(s);
         add_failover(s);
         add_voters(s);
+        if (!without_.removals) {
+            add(s.is_removed());
+            add(std::max(s.commit, s.leaders_commit));
+        }
         add(s.campaigns);
         add(s.transfer.has_value());
         if (s.transfer) {
@@ -425,6 +430,7 @@ private:
         add(stalls);
         if (stalls) add(s.disk->last);
         if (l.leaning) add_leaning(s, l, beat_at);
+        if (!without_.transfers) add_replays(s, l);
         add(l.change_asked);
         add(static_cast<std::uint64_t>(l.change_result.why));
         add(l.catching_up.has_value());
@@ -447,6 +453,22 @@ private:
         add_by_member(s, [&](std::size_t at) {
             add_peer(l.peers[at]);
             add(is_receiving(s, l.peers[at]));
+        });
+    }
+    /// These choose the target of a transfer.
+    template <class State>
+    void add_replays(State const& s, quorate::core::leader const& l) {
+        auto deadline = l.apply_deadline;
+        add(deadline.due());
+        deadline.on_quorum_check({});
+        add(without_.beats ? quorate::log_index{} : deadline.due());
+        add(l.commit_before);
+        add_by_member(s, [&](std::size_t at) {
+            auto const& p = l.peers[at];
+            add(p.replay.is_ready() ? quorate::log_index{} : p.applied);
+            for (bool flag :
+                 {p.replay.is_ready(), p.replay.is_lagging(), p.replay.is_catching_up()})
+                add(flag);
         });
     }
     template <class State>

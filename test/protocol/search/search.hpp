@@ -172,7 +172,7 @@ private:
         auto lease = start.configuration()->current.quorum.lease();
         for (auto const& t : start.targets) lease = std::max(lease, t.quorum.lease());
         return {reduced && b.beats == 0, reduced && b.transfers == 0 && (same || b.changes == 0),
-                b.compactions == 0, lease};
+                b.compactions == 0, lease, reduced && b.changes == 0};
     }
 
     template <class F>

@@ -68,6 +68,7 @@ private:
         if (!teaches_nothing(r.follower_term)) return false;
         if (is_to_earlier_office() || is_of_earlier_session(r.session)) return true;
         auto const* p = peer();
+        if (!without_.transfers) return false;  // it says how much the member has applied
         return p && p->heard && without_.beats && p->session == r.session && r.round <= p->round;
     }
 

@@ -88,12 +88,12 @@ public:
             since = now;
         } else if (interval <= now - *since) {
             since = now;
-            ++now_->intervals_queued;
+            ++now_->signs_of_life;
         }
     }
     /// To be added to the bytes that the core reports.
     std::uint64_t other_progress() const {
-        return is_wanted() ? now_->intervals_queued + (guard_ ? guard_->bytes() : 0) : 0;
+        return is_wanted() ? now_->signs_of_life + (guard_ ? guard_->bytes() : 0) : 0;
     }
     /// Ends the transfer. A load that is running fails soon.
     void stop() {
@@ -150,6 +150,7 @@ public:
         if (m.number == m.snapshot.digest.chunks) return take_head(p.body.view());
         if (now_->window.take(m.number, now, latency_max))
             now_->arrived.push_back({m.number, m.checksum, std::move(p.body)});
+        else ++now_->signs_of_life;  // the wanted ones follow (rule: only-real-progress-counts)
     }
 
     /// Prepares the next job; false if there is nothing to do. First of all the snapshots go that
@@ -259,7 +260,7 @@ private:
         std::uint64_t received = 0;              ///< bytes
         std::optional<std::uint32_t> damaged{};  ///< the last chunk that arrived damaged
         std::optional<instant> queued_at{};      ///< when the current interval in the queue began
-        std::uint64_t intervals_queued = 0;
+        std::uint64_t signs_of_life = 0;         ///< such intervals, and duplicates of chunks
         std::uint32_t unwritten_max = chunk_window::ahead_min;  ///< chunks; the job `open` sets it
         bool is_head_asked = false;
         bool is_open = false;

@@ -703,7 +703,6 @@ private:
     }
     /// An older sender drops the chunks that its queue refuses, so its window must not grow.
     void take_chunk(parcel&& p) {
-        pump_.step([&](auto& core, auto&) { core.chunk_arrived(pump_.now()); });
         bool const may_grow = network_.retries_chunks(p.message.from);
         receiver_.take(std::move(p), pump_.raft()->start(), pump_.now(),
                        may_grow ? options_.core.election_timeout / 2 : duration{});
