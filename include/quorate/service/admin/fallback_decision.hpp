@@ -87,7 +87,7 @@ template <class Terms, class Quorum>
     auto way_back =
         system == old
             ? "An earlier command has set this system. To return, use the command that it or its "
-              "plan printed, or set the old system, which the servers have logged."
+              "plan printed, or set the old system, which that command's server has logged."
             : way_back_text(view, r.hosted_group, read_system(view.system, old).empty());
     if (!r.plan) return approved_fallback<Quorum>{std::move(system), std::move(way_back)};
     auto answer = service::plan_fallback<Terms>(now, system, r.zones);

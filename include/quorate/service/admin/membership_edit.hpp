@@ -130,9 +130,11 @@ private:
     }
     /// Succeeds only if the member is what the request would have made it.
     [[gnu::cold]] std::string add_again(cluster_request const& r, member_report const& old) {
-        if (old.other_store || old.what.address != r.address || old.reachable == reachability::no)
-            return name(r.id) +
-                   " is a member already; if it has lost its disk, use the command 'replace'";
+        bool const is_silent = old.reachable == reachability::no;
+        if (old.other_store || old.what.address != r.address || is_silent)
+            return name(r.id) + " is a member already" +
+                   (is_silent ? ", but does not answer" : "") +
+                   "; if it has lost its disk, use the command 'replace'";
         // Without a rule to adjust, `add` makes a learner.
         bool const has_role = r.learner || r.spare ? !votes(r.id) : votes(r.id) || !is_adjustable_;
         if (!has_role || r.spare != is_spare(r.id) ||

@@ -121,8 +121,8 @@ int restore_command(process_options const& o, program_names const& names,
     if (o.skip_ahead == 0)
         std::puts(
             "Log indexes and terms will repeat those that the old cluster used after the "
-            "backup.\nIf your program uses them as fencing tokens, restore again "
-            "with --skip-ahead.");
+            "backup.\nIf your program uses them as fencing tokens, empty the directory and "
+            "restore with --skip-ahead.");
     if (o.starts_automatically()) return 0;
     std::fputs(
         first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view(),
