@@ -364,16 +364,21 @@ inline failure check_no_unfinished_restore(std::string const& directory) {
     if (target.empty() || (bad && bad.code != errc::store_not_found) ||
         std::ranges::any_of(names, is_log_file))
         return {};
+    bool const is_empty = std::ranges::all_of(names, is_nothing);
     std::string found;
-    for (auto const& path : {sibling_of(target), codecs::concat({target, "/", part_directory})})
+    auto const look_for = [&](std::string const& path) {
         if (std::error_code ignored; std::filesystem::is_directory(codecs::to_path(path), ignored))
             found += codecs::concat({found.empty() ? "" : " and ", path});
+    };
+    // A restore in the sibling puts nothing here, so other files may be a custom store's log.
+    if (is_empty) look_for(sibling_of(target));
+    look_for(codecs::concat({target, "/", part_directory}));
     if (found.empty()) return {};
     return {errc::store_not_found,
-            codecs::concat(
-                {"a restore into ", target, " has not finished; unless it is still running, ",
-                 std::ranges::all_of(names, is_nothing) ? "" : "empty that directory and ",
-                 "repeat the restore, or to start without the backup, remove ", found})};
+            codecs::concat({"a restore into ", target,
+                            " has not finished; unless it is still running, ",
+                            is_empty ? "" : "move that directory's files to a safe place and ",
+                            "repeat the restore, or to start without the backup, remove ", found})};
 }
 
 /// Refuses a file from the snapshot directory of a witness. It has the format of a backup, but no
