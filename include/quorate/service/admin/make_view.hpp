@@ -74,20 +74,25 @@ inline autopilot_status view_of(autopilot_status a, bool is_paused) {
 /// Keeps the autopilot's last report from calling a member silent that has returned since.
 inline void note_returned_members(autopilot_status& a, cluster_view const& view) {
     auto const* const leader = view.find(view.asked);
+    node_id returned;
     for (auto& s : a.servers) {
         auto const* const m = view.find(s.id);
         if (s.health != server_health::silent || !leader || !m || m->answers != reachability::yes ||
             leader->lacks_link_to(s.id))
             continue;
         s = {s.id, s.address, s.zone, s.role, s.witness, server_health::catching_up};
-        // Only a silent voter is in the text. A voter that keeps crashing stays there.
-        if (s.role != server_role::voter || a.needs_operator ||
-            (a.state != autopilot_state::waiting && a.state != autopilot_state::blocked))
-            continue;
-        a.state = autopilot_state::waiting;
-        a.text = "node " + std::to_string(s.id.value) + " has returned a moment ago";
-        a.next.reset();
+        if (s.role == server_role::voter) returned = s.id;
     }
+    auto const is_failing_voter = [](autopilot_server const& s) {
+        return s.role == server_role::voter && s.is_failing();
+    };
+    // Only failing voters are in the text. A voter that keeps crashing stays there.
+    if (!returned || a.needs_operator || std::ranges::any_of(a.servers, is_failing_voter) ||
+        (a.state != autopilot_state::waiting && a.state != autopilot_state::blocked))
+        return;
+    a.state = autopilot_state::waiting;
+    a.text = "node " + std::to_string(returned.value) + " has returned a moment ago";
+    a.next.reset();
 }
 
 /// `held` are the seats that are not vacant.

@@ -99,6 +99,10 @@ inline html verdict_section(page_verdict const& verdict, html const& more) {
             "<p>This node is a witness. It votes, but stores no data, serves no client and never "
             "leads. It cannot be backed up, and cannot recover a lost quorum.</p>"};
     if (view && !is_removed(status)) more += margin_notes(status, *view);
+    if (view && place.group)
+        more += html{
+            "<p class='muted'>This page has not checked the links between hosts. See each host's "
+            "page, and run <code>quoratectl safe-to-stop</code> before you stop one.</p>"};
     if (auto const* const leader = view ? view->find(followed_leader(status, *view)) : nullptr) {
         auto const link = page_link(leader->admin_address, place, "Open the leader's page");
         more += link.empty() ? html{"<p>The leader has announced no admin address that you can "

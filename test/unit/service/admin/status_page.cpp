@@ -153,4 +153,25 @@ BOOST_AUTO_TEST_CASE(a_witness_is_marked_and_its_page_says_what_it_is) {
     BOOST_TEST(!shows(sample_views::as_follower(v), "is protected"));
 }
 
+BOOST_AUTO_TEST_CASE(the_page_of_a_replica_says_that_it_has_not_checked_the_links) {
+    auto const v = view(majority_text(3));
+    auto const of_group = service::status_page(sample_members::status(), v, {.group = {7}}).body;
+    BOOST_TEST(has(of_group, "has not checked the links"));
+    BOOST_TEST(!has(page(v), "has not checked the links"));
+}
+
+BOOST_AUTO_TEST_CASE(a_returned_voter_does_not_hide_the_trouble_of_another) {
+    using enum quorate::server_health;
+    quorate::autopilot_status a;
+    a.state = quorate::autopilot_state::blocked;
+    a.text = "node 3 is silent";
+    a.servers = {{.id = {2}, .health = silent}, {.id = {3}, .health = silent}};
+    auto const v = view(majority_text(3));
+    service::note_returned_members(a, with_down(v, {3}));
+    BOOST_TEST((a.servers[0].health == catching_up && a.servers[1].health == silent));
+    BOOST_TEST((a.text == "node 3 is silent" && a.state == quorate::autopilot_state::blocked));
+    service::note_returned_members(a, v);
+    BOOST_TEST(a.text == "node 3 has returned a moment ago");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
