@@ -114,6 +114,7 @@ inline std::optional<seen_server> read_status(json_tokens body) {
         .why_unfit = m->repairs ? "it is repairing its log" : m->why_not_ready.value_or(""),
         .applied = m->applied,
         .disk = m->disk.value_or("")};
+    s.is_reload_pending = m->reload_pending.value_or(false);
     s.reload_error = m->reload_error.value_or("");
     for (auto const& text : {m->snapshot.error, m->certificate_warning, m->reload_error})
         if (text) s.warnings.push_back(*text);

@@ -42,11 +42,7 @@ inline std::string why_unsafe(stop_check& check, survey const& seen, node_id id,
     if (!seen.hosts.contains(id) &&
         (is_host || !seen.groups.begin()->second.guide().has_member(id)))
         return "no server with this ID answers: check the ID, and --at" + missing;
-    if (auto const own = seen.hosts.find(id);
-        own != seen.hosts.end() && !own->second.reload_error.empty())
-        return "it could not start again, or not serve, with the files that it has failed to "
-               "reload: " +
-               own->second.reload_error;
+    if (auto why = check.why_files_unsafe(seen); !why.empty()) return why;
     groups_by_text unsafe;
     for (auto const& [number, group] : seen.groups) {
         auto const why = check.why_unsafe(number, group, seen);
@@ -83,7 +79,7 @@ inline ending safe_to_stop(options const& o, credentials const& own) {
         auto const name = is_host ? host_name(*id) : node_name(*id);
         if (why.empty())
             return {.text = name + " can be stopped: a caught-up quorum remains" +
-                            fresh.unchecked_text(seen)};
+                            fresh.unchecked_text(seen) + fresh.files_note(seen)};
         auto const text = ("it is not safe to stop " + name).append(" yet: ").append(why);
         if (nodes.deadline() <= steady::now()) return fail(exit_code::refused, text);
         if (!o.json && std::exchange(shown, text) != text)

@@ -50,6 +50,7 @@ struct seen_server {
     std::uint64_t applied = 0;
     std::string disk{};  ///< the name of a `quorate::disk_level`; empty if it is not reported
     std::string reload_error{};
+    bool is_reload_pending = false;
 
     bool leads() const { return role == "leader"; }
     bool runs() const { return state == "running"; }

@@ -35,6 +35,7 @@ inline std::optional<seen_host> read_host(json_tokens body) {
                 .is_witness = m->witness,
                 .exposed = m->exposed,
                 .catalog = m->catalog.value_or("")};
+    h.is_reload_pending = m->reload_pending.value_or(false);
     h.reload_error = m->reload_error.value_or("");
     for (auto const& l : m->links)
         if (l.id != 0)

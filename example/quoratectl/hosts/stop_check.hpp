@@ -39,6 +39,7 @@ inline survey survey_of(sight const& found) {
         auto& host = seen.hosts[s.id] = {.id = s.id, .why_not_ready = s.why_unfit};
         host.is_full = s.disk == "full" || s.disk == "exhausted";
         host.reload_error = s.reload_error;
+        host.is_reload_pending = s.is_reload_pending;
         auto const* const known = leader && leader->members ? leader->members->find(s.id) : nullptr;
         if (known && (known->refuses || known->answers == quorate::reachability::no))
             host.why_not_ready = "the leader cannot replicate to it";

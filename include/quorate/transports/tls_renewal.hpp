@@ -8,6 +8,7 @@
 #include <openssl/x509v3.h>
 #include <algorithm>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/transports/tls_advice.hpp>
 #include <quorate/transports/tls_certificate.hpp>
 #include <span>
 #include <string>
@@ -56,14 +57,16 @@ inline std::string why_clients_refuse(SSL_CTX& in_use, SSL_CTX& renewed,
     auto& after = *SSL_CTX_get0_certificate(&renewed);
     for (auto const& host : hosts)
         if (names_host(before, host) && !names_host(after, host))
-            return codecs::concat(
-                {" does not name ", host, ", which clients dial; use one that does"});
+            return codecs::concat({" does not name ", host,
+                                   ", which clients dial; use one that does", restart_advice});
     bool const had_names = !alternative_names(before, GEN_DNS).empty() ||
                            !alternative_names(before, GEN_IPADD).empty();
     // Either certificate may have the wildcard.
     if (had_names && !covers_any_name(after, before) && !covers_any_name(before, after))
-        return " names none of the hosts of the certificate in use; use one with the old and the "
-               "new names";
+        return codecs::concat(
+            {" names none of the hosts of the certificate in use; use one with "
+             "the old and the new names",
+             restart_advice});
     if (auto const* const issuer = intermediate_of(in_use, after);
         issuer && !intermediate_of(renewed, after))
         return codecs::concat({" lacks its intermediate certificate; append ", describe(*issuer)});

@@ -8,6 +8,7 @@ expects one cluster that has its data (rule: slips-found-no-cluster)."""
 import os
 import pathlib
 import shutil
+import signal
 import subprocess
 import sys
 
@@ -98,6 +99,36 @@ def interrupted_restore(cluster: Cluster, backup: pathlib.Path) -> None:
     cluster[2].start()
     cluster[3].start()
     expect_nails(cluster)
+
+
+def files_of_a_custom_store() -> None:
+    with Server(STOCK, 1) as server:
+        server.dir.mkdir()
+        (server.dir / "log.db").touch()
+        pathlib.Path(f"{server.dir}.restoring").mkdir()
+        done = server.run("--check-config")
+        assert done.returncode == 0 and "has not finished" not in done.stderr, done
+        (server.dir / "restoring").mkdir()
+        error = server.run("--check-config").stderr.strip()
+        assert "to a safe place" in error and error.endswith("/restoring"), error
+
+
+def unfinished_edit() -> None:
+    access, token = pathlib.Path("access"), "a" * 32
+    access.touch(0o600)
+    access.write_text(f"ada admin token {token}\n")
+    with Server(STOCK, 1, "--access", str(access.resolve())) as server:
+        server.token = token
+        server.start_alone()
+
+        def verdict() -> str:
+            return str(execute(CTL, "--at", server.at, "--wait", 1, "safe-to-stop", 1,
+                               env=os.environ | {"QUORATE_TOKEN": token}).stderr)
+        access.write_text(f"ada admin token {token}\nno line end")
+        until("the pending change", lambda: "send it SIGHUP" in verdict())
+        server.process.send_signal(signal.SIGHUP)
+        until("the failed reload", lambda: "could not start again" in verdict())
+    access.unlink()
 
 
 def bootstrap_during_restore(cluster: Cluster, backup: pathlib.Path) -> None:
@@ -192,6 +223,8 @@ def silent_wipes() -> None:
 
 os.chdir(temporary_folder())
 mistyped_directories()
+files_of_a_custom_store()
+unfinished_edit()
 nodes()
 hosts()
 silent_wipes()

@@ -209,10 +209,32 @@ BOOST_FIXTURE_TEST_CASE(a_stop_needs_links_but_older_nodes_report_none, network)
         return check.why_unsafe({1}, seen.groups.at({1}), seen) + check.unchecked_text(seen);
     };
     BOOST_TEST(verdict(3).starts_with("; it was not checked whether nodes 1,2 can connect"));
+    BOOST_TEST(verdict(3).ends_with("or the list of members could not be read)"));
     at["n1:1"].members->members[0].missing_links = std::vector<quorate::node_id>{{2}};
     BOOST_TEST(verdict(3).starts_with("node 1 has no link to node 2; it was not checked"));
     view.members[2].missing_links.emplace();
     BOOST_TEST(verdict(2) == "");
+}
+
+BOOST_AUTO_TEST_CASE(only_a_change_of_names_is_a_failed_reload_that_allows_a_stop) {
+    quoratectl::survey seen;
+    auto& own = seen.hosts[{1}];
+    quoratectl::stop_check const check{{1}, "node"};
+    BOOST_TEST(check.why_files_unsafe(seen) + check.files_note(seen) == "");
+    std::string const names = "--admin-tls: a; b, or restart the server to change its names";
+    for (auto const& error : {names, (names + "; ").append(names)}) {
+        own.reload_error = error;
+        BOOST_TEST(check.why_files_unsafe(seen) == "");
+        BOOST_TEST(check.files_note(seen).ends_with(error));
+    }
+    for (auto const& error :
+         {"--access: bad; " + names, names + "; --access: bad", "bad; " + names}) {
+        own.reload_error = error;
+        BOOST_TEST(check.why_files_unsafe(seen).ends_with(error));
+    }
+    own.reload_error = names;
+    own.is_reload_pending = true;
+    BOOST_TEST(check.why_files_unsafe(seen).ends_with("SIGHUP"));
 }
 
 BOOST_AUTO_TEST_CASE(a_host_counts_only_if_it_could_take_over_and_accept_writes) {

@@ -326,8 +326,11 @@ BOOST_AUTO_TEST_CASE(a_renewal_must_keep_the_names_that_clients_dial) {
     for (std::string const host : {"one.a.example", "ONE.a.example.", "10.0.0.1"}) {
         auto const why = renew(c, "DNS:all.example,DNS:two.a.example,IP:10.0.0.2", {host});
         BOOST_TEST(why.find("does not name " + host) != std::string::npos, why);
+        BOOST_TEST(why.ends_with(tls_detail::restart_advice), why);
     }
-    BOOST_TEST(renew(c, "DNS:b.example", {"unnamed"}).find("names none") != std::string::npos);
+    auto const of_all = renew(c, "DNS:b.example", {"unnamed"});
+    BOOST_TEST(of_all.find("names none") != std::string::npos, of_all);
+    BOOST_TEST(of_all.ends_with(tls_detail::restart_advice), of_all);
     BOOST_TEST(c.version() == 1U);
     BOOST_TEST(renew(c, "'DNS:*.a.example'", {"one.a.example", "unnamed"}) == "");
     BOOST_TEST(renew(c, "DNS:one.a.example,IP:10.0.0.1", {}) == "");
@@ -357,6 +360,30 @@ BOOST_AUTO_TEST_CASE(the_whole_chain_of_a_client_port_counts) {
     auto const why = renew(true);
     BOOST_TEST(why.find("with a chain that is valid until") != std::string::npos, why);
     BOOST_TEST((why.ends_with("has expired; renew it") && c.version() == 1), why);
+}
+
+BOOST_AUTO_TEST_CASE(stale_certificates_outside_the_path_do_not_count) {
+    authority const a;
+    a.make("other", "DNS:other");
+    a.let_expire("other", -60);
+    a.openssl(
+        "req -new -newkey ed25519 -noenc -subj /CN=between -keyout between.key -out csr "
+        "-addext basicConstraints=critical,CA:true");
+    for (std::string const name : {"between", "stale"})
+        a.openssl(
+            "x509 -req -in csr -copy_extensions copy -CA authority.crt -CAkey authority.key "
+            "-days 2 -out " +
+            name + ".crt");
+    a.let_expire("stale", -60);
+    make_with_key(a, "server", "ed25519", "between");
+    tls_test::copy_file(a.path("server.crt"), a.path("chain.pem"));
+    tls_credentials c{{a.path("chain.pem"), a.path("server.key"), "", false}};
+    BOOST_REQUIRE(!c.load());
+    for (auto const* const name : {"stale.crt", "other.crt", "between.crt", "stale.crt"})
+        tls_test::copy_file(a.path(name), a.path("chain.pem"), true);
+    BOOST_TEST(c.load().text == "");
+    auto const left = c.now().expires - std::chrono::system_clock::now();
+    BOOST_TEST((24h < left && left <= 48h));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -95,7 +95,8 @@ public:
                     self->stop_on_signal(o, stop);
                 },
                 options_.more_metrics,
-                [hooks = hooks_](std::string text) { hooks->set_reload_error(std::move(text)); }};
+                [hooks = hooks_](std::string text) { hooks->set_reload_error(std::move(text)); },
+                [hooks = hooks_](bool is_pending) { hooks->set_reload_pending(is_pending); }};
     }
 
 private:

@@ -56,7 +56,8 @@ http_response result_response(payloads::text text, Result const& result,
 
 /// GET /v1/status. `of_group`: it was asked for below /v1/groups/ID/.
 [[gnu::cold]] inline http_response status_response(node_status const& s, bool of_group = false,
-                                                   std::string const& reload_error = {}) {
+                                                   std::string const& reload_error = {},
+                                                   bool is_reload_pending = false) {
     auto const why_not = why_not_ready(s);
     auto const& saved = s.snapshots;
     bool const has_witness =
@@ -103,11 +104,12 @@ http_response result_response(payloads::text text, Result const& result,
         .not_compared = s.not_compared ? payloads::flag{true} : std::nullopt,
         .damage = text_or_null(s.damage ? *s.damage : ""),
         .cluster_name = text_or_null(s.cluster_name ? *s.cluster_name : ""),
-        .reload_error = text_or_null(reload_error)};
+        .reload_error = text_or_null(reload_error),
+        .reload_pending = is_reload_pending ? payloads::flag{true} : std::nullopt};
     auto const omits = [](std::string_view name) {
         return name == "resting" || name == "disk" || name == "witness" || name == "exposed" ||
                name == "not_compared" || name == "damage" || name == "cluster_name" ||
-               name == "reload_error";
+               name == "reload_error" || name == "reload_pending";
     };
     json_writer out;
     return json_response(200, write_fields(out.begin_object(), m, omits).end_object());

@@ -79,6 +79,7 @@ public:
     void show_status(route_call const& call) {
         show(call, [this](host_status const& status) {
             auto m = to_message(status, host_.name, host_.groups_max, phase());
+            if (hooks_->is_reload_pending()) m.reload_pending = true;
             m.reload_error = text_or_null(hooks_->reload_error());
             return message_response(m);
         });

@@ -26,8 +26,10 @@ void probe_node(node_handle const& node, route_call const& call) {
         why_probe_fails(showing_stop(node.status(), call.is_stopping), ForClients)));
 }
 inline void get_node_status(node_handle const& node, route_call const& call) {
+    bool const is_pending = call.port.hooks->is_reload_pending();
     call.respond(status_response(showing_stop(node.status(), call.is_stopping),
-                                 bool{call.route.group}, call.port.hooks->reload_error()));
+                                 bool{call.route.group}, call.port.hooks->reload_error(),
+                                 is_pending));
 }
 inline void get_node_metrics(node_handle const& node, route_call const& call) {
     auto const status = node.status();

@@ -31,6 +31,9 @@ struct opened_port {
     /// Sets the failed reloads that the status and the metrics report; empty if there is none. A
     /// reload of `all` does that itself.
     std::function<void(std::string)> set_reload_error{};
+    /// Sets whether the port reports changed files that are not loaded yet. Call it after
+    /// `set_reload_error`.
+    std::function<void(bool)> set_reload_pending{};
 };
 
 }  // namespace quorate::inline v1::service

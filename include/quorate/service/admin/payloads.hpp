@@ -129,6 +129,8 @@ struct status {
     text cluster_name{};
     /// Why the last reload of an access file or a certificate failed. Absent unless it did.
     text reload_error{};
+    /// Absent unless such a file has changed, and is not loaded yet.
+    flag reload_pending{};
 };
 
 struct member {
@@ -297,6 +299,8 @@ struct host_status {
     text catalog{};
     /// Why the last reload of an access file or a certificate failed.
     text reload_error{};
+    /// Null unless such a file has changed, and is not loaded yet.
+    flag reload_pending{};
 };
 
 struct replica_member {

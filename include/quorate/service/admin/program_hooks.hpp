@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_ADMIN_PROGRAM_HOOKS_HPP
 #define QUORATE_SERVICE_ADMIN_PROGRAM_HOOKS_HPP
 
+#include <atomic>
 #include <functional>
 #include <mutex>
 #include <quorate/observers/exposition.hpp>
@@ -48,6 +49,10 @@ public:
         std::lock_guard const lock{reload_guard_};
         return reload_error_;
     }
+    /// Whether changed files wait for their reload. Read it before `reload_error`, or a reload that
+    /// fails in between shows in neither.
+    bool is_reload_pending() const { return is_reload_pending_; }
+    void set_reload_pending(bool is_pending) { is_reload_pending_ = is_pending; }
     void set_reload_error(std::string text) {
         std::lock_guard const lock{reload_guard_};
         reload_error_ = std::move(text);
@@ -74,6 +79,7 @@ private:
     bool is_revoked_ = false;
     std::mutex reload_guard_;  ///< separate, because the program's functions may reload
     std::string reload_error_;
+    std::atomic<bool> is_reload_pending_{false};
 };
 
 /// The start of a line of the log about this request: "admin: NAME at ADDRESS: ".

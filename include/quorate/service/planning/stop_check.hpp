@@ -11,7 +11,9 @@
 #include <quorate/membership/failure_margin.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/service/planning/survey.hpp>
+#include <quorate/transports/tls_advice.hpp>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -65,25 +67,57 @@ public:
         return reasons.empty() ? "the other voters are too few for a quorum"
                                : joined(reasons, "; ");
     }
+    /// Why the server's access files or certificates stand against a restart; empty if they do not.
+    std::string why_files_unsafe(survey const& seen) const {
+        auto const own = seen.hosts.find(server_);
+        if (own == seen.hosts.end()) return "";
+        auto const& host = own->second;
+        if (host.is_reload_pending)
+            return "it has not loaded a changed access file or certificate; wait up to 30 s, or "
+                   "send it SIGHUP";
+        if (host.reload_error.empty() || only_names_differ(host.reload_error)) return "";
+        return "it could not start again, or not serve, with the files that it has failed to "
+               "reload: " +
+               host.reload_error;
+    }
+    /// A failed reload that does not stand against a restart, as the end of a sentence, or nothing.
+    std::string files_note(survey const& seen) const {
+        auto const own = seen.hosts.find(server_);
+        if (own == seen.hosts.end() || !only_names_differ(own->second.reload_error)) return "";
+        return "; note that it will start with a certificate that it has refused to reload: " +
+               own->second.reload_error;
+    }
     /// If not, the check needs `seen_replica::may_fail`.
     bool can_evaluate(std::string const& system) { return parsed(system).has_value(); }
     /// What `why_unsafe` could not check, as the end of a sentence; usually empty.
     std::string unchecked_text(survey const& seen) const {
-        std::vector<node_id> older;
+        std::vector<node_id> unchecked;
         for (auto const& [id, host] : seen.hosts) {
             auto const votes = [voter = id](auto const& g) {
                 return g.second.guide().has_voter(voter);
             };
             if (!host.reports_links && id != server_ && std::ranges::any_of(seen.groups, votes))
-                older.push_back(id);
+                unchecked.push_back(id);
         }
-        if (older.empty()) return "";
-        return "; it was not checked whether " + noun_ + (older.size() == 1 ? " " : "s ") +
-               ids_text(older) +
-               " can connect to the others, which an older release does not report";
+        if (unchecked.empty()) return "";
+        return "; it was not checked whether " + noun_ + (unchecked.size() == 1 ? " " : "s ") +
+               ids_text(unchecked) +
+               " can connect to the others (an older release, or the list of members could not be "
+               "read)";
     }
 
 private:
+    /// Only the errors of a `reloader` can be told apart, because each begins with a flag.
+    static bool only_names_differ(std::string_view errors) {
+        while (errors.starts_with("--")) {
+            auto const end = errors.find("; --");
+            if (!errors.substr(0, end).ends_with(transports::tls_detail::restart_advice))
+                return false;
+            if (end == std::string_view::npos) return true;
+            errors.remove_prefix(end + 2);
+        }
+        return false;
+    }
     std::string name_of(node_id id) const { return noun_ + " " + std::to_string(id.value); }
     static bool has(std::vector<node_id> const& ids, node_id id) {
         return std::ranges::count(ids, id) != 0;

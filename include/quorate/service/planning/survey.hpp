@@ -51,7 +51,8 @@ struct seen_host {
     std::uint64_t exposed = 0;  ///< of the groups that it leads
     std::string catalog{};      ///< the name of a `catalog_phase`; empty without a catalog
     std::string reload_error{};
-    bool reports_links = true;  ///< false for a node of a release before 0.4
+    bool reports_links = true;  ///< false for a node before 0.4, or one whose members are unknown
+    bool is_reload_pending = false;
 };
 
 struct seen_replica {

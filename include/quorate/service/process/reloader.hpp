@@ -168,7 +168,9 @@ private:
     }
     void finish_poll(bool is_forced) {
         std::size_t loads = 0;
+        bool is_pending = false;
         for (auto& s : sources_) {
+            is_pending = is_pending || s.files.is_pending();
             if (!s.is_watched) s.last = is_forced ? s.files.load() : result::nothing_new;
             if (s.last == result::failed)
                 log_.warn(codecs::concat(
@@ -186,8 +188,10 @@ private:
                 log_.warn(status.warning);
         }
         error_ = joined_errors();
-        for (auto const* const port : ports_)
+        for (auto const* const port : ports_) {
             if (port->set_reload_error) port->set_reload_error(error_);
+            if (port->set_reload_pending) port->set_reload_pending(is_pending);
+        }
         if (loads != 0 && reloaded) reloaded();
         if (is_forced && loads == sources_.size())
             log_.info("users and certificates were read again");

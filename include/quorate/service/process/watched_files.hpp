@@ -72,6 +72,8 @@ public:
         auto const outcome = conclude(load_());
         return is_retry && outcome == result::failed ? result::nothing_new : outcome;
     }
+    /// Whether `poll` has seen a change that no load has tried yet.
+    bool is_pending() const { return polls_left_ != 0 && !is_tried_; }
     /// Why the last load failed; empty if it succeeded.
     std::string const& error() const { return error_; }
 

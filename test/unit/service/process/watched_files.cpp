@@ -91,6 +91,15 @@ BOOST_FIXTURE_TEST_CASE(a_file_without_a_final_line_end_is_loaded_after_sixty_po
     BOOST_TEST(polls(5) == "....L");
 }
 
+BOOST_FIXTURE_TEST_CASE(a_change_is_pending_until_a_load_has_tried_it, two_files) {
+    BOOST_TEST((polls(1) == "." && !files.is_pending()));
+    error = "bad";
+    write("key", "half");
+    BOOST_TEST((polls(1) == "." && files.is_pending()));
+    BOOST_TEST((polls(59).ends_with('.') && files.is_pending()));
+    BOOST_TEST((polls(1) == "F" && !files.is_pending()));
+}
+
 BOOST_FIXTURE_TEST_CASE(a_pipe_is_not_opened, two_files) {
     auto const path = (root / "pipe").string();
     BOOST_REQUIRE(::mkfifo(path.c_str(), 0600) == 0);
