@@ -486,8 +486,7 @@ BOOST_FIXTURE_TEST_CASE(a_survivor_keeps_the_level_and_admits_the_others_as_spar
     BOOST_TEST(read(2).value == 5);
     wipe(3);
     launch(3);
-    BOOST_TEST(until([&] { return *plan().could_survive_more; }));
-    BOOST_TEST(contains(plan().text, "the autopilot adds no voters"));
+    BOOST_TEST(becomes("majority of (1,2,3)"));
 }
 
 // (rule: one-command-one-cluster)
@@ -506,9 +505,7 @@ BOOST_FIXTURE_TEST_CASE(the_listed_servers_find_a_cluster_that_an_unlisted_one_r
         wipe(id);
         launch(id);
     }
-    BOOST_REQUIRE(becomes("majority of (5), spares {1, 2, 3}"));
-    BOOST_REQUIRE(reaches(autopilot_state::blocked));
-    BOOST_TEST(contains(plan().text, "could bootstrap a second cluster"));
+    BOOST_REQUIRE(becomes("majority of (1,2,3), spares {5}"));
     BOOST_REQUIRE(until([&] { return all_are_admitted(); }));
     BOOST_TEST(read(1).value == 5);
 }

@@ -369,7 +369,7 @@ BOOST_FIXTURE_TEST_CASE(the_voters_return_after_a_recovery_or_an_operator_is_cal
     for (bool const compacts : {false, true}) {
         recover(3);
         launch({3, 1});
-        BOOST_REQUIRE(becomes("majority of {3}, spares {1}"));
+        BOOST_REQUIRE(becomes("majority of (3), spares {1}"));
         BOOST_TEST(until([&] { return pilots[3]->status().needs_operator; }));
         if (compacts) compact_and_restart({3});
         kill({3});
@@ -384,13 +384,13 @@ BOOST_FIXTURE_TEST_CASE(a_choice_after_a_recovery_stays, servers) {
     BOOST_REQUIRE(becomes(all_vote));
     recover(3);
     launch({3, 1});
-    BOOST_REQUIRE(becomes("majority of {3}, spares {1}"));
+    BOOST_REQUIRE(becomes("majority of (3), spares {1}"));
     choose(majority::of(1, 3));
     choose(majority::of(3));
     kill({3});
     launch({3, 2});
     pass(5s);
-    BOOST_TEST(status(3).configuration == "majority of {3}, spares {1, 2}");
+    BOOST_TEST(status(3).configuration == "majority of (3), spares {1, 2}");
 }
 
 BOOST_FIXTURE_TEST_CASE(the_voters_do_not_return_against_a_later_choice, servers) {

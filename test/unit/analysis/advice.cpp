@@ -131,13 +131,13 @@ BOOST_AUTO_TEST_CASE(quoratectl_plans_a_witness_and_knows_a_running_one) {
     };
     auto const planned = must(ask({"advise", "witness", "3"}, "majority of (1,2)"));
     BOOST_TEST(planned.find("Add 3 as a witness") != std::string::npos, planned);
-    BOOST_TEST(
-        planned.ends_with(":\n  add 3 HOST:PORT learner witness\n  system '2 of (1, 2, 3)'\n"));
+    BOOST_TEST(planned.ends_with(
+        ":\n  add 3 HOST:PORT learner witness\n  system 'majority of (1,2,3)'\n"));
     BOOST_TEST(fails(ask({"advise", "witness", "2"}, "majority of (1,2)"), fault::bad_input,
                      "node 2 is a server"));
     members.push_back({.id = {3}, .witness = true});
     BOOST_TEST(must(ask({"advise", "witness", "3"}, "majority of (1,2)"))
-                   .ends_with(":\n  system '2 of (1, 2, 3)'\n"));
+                   .ends_with(":\n  system 'majority of (1,2,3)'\n"));
     auto const running = must(ask({"advise"}, "majority of (1,2,3)"));
     BOOST_TEST(running.find("2 disks, or on 1 while exposed") != std::string::npos, running);
     BOOST_TEST(running.find("led by 3") == std::string::npos, running);
