@@ -341,6 +341,7 @@ private:
         if (c_.failed()) return;
         auto const leader = p_.leader();
         auto const n = leader != 0 && dice_.chance(1, 5) ? leader : any_node();
+        p_.update_views();  // a server may have answered again since the last look
         switch (dice_.below(24)) {
             case 0:
             case 1: return crash(n);

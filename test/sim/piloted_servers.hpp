@@ -157,12 +157,17 @@ public:
             std::max(views_[a][b].stalled_until, now() + d);
     }
 
-    /// Heals the links and disks. A hung write cannot be woken, so a disk stalls to the end.
+    /// Heals the links and disks. What is held back cannot be released, so stalls last to their
+    /// end.
     void calm() {
         c.calm();
         refuses_until_ = {};
-        for (std::size_t a = 1; a <= servers.nodes; ++a)
+        for (std::size_t a = 1; a <= servers.nodes; ++a) {
             if (now() < stalled_until_[a]) stall_disk(a, {});
+            for (std::size_t b = 1; b <= servers.nodes; ++b)
+                if (auto const end = views_[a][b].stalled_until; now() < end)
+                    c.net().stall(a, b, end);
+        }
     }
 
     /// Leaves half of the reserve, or too little for any write.

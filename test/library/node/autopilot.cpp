@@ -151,6 +151,13 @@ struct servers : belongings, basic_cluster<test_policies, leveled_counter> {
         wanted.level = level;
         return change(wanted);
     }
+    /// All others become spares.
+    error_code leave_sole_voter(std::uint64_t id) {
+        auto wanted = look().wanted();
+        wanted.quorum = majority::of(id);
+        for (auto& m : wanted.members) m.spare = m.id.value != id;
+        return change(wanted);
+    }
     error_code set_paused(bool is_paused) {
         auto wanted = look().wanted();
         wanted.autopilot_paused = is_paused;
@@ -486,7 +493,10 @@ BOOST_FIXTURE_TEST_CASE(a_survivor_keeps_the_level_and_admits_the_others_as_spar
     BOOST_TEST(read(2).value == 5);
     wipe(3);
     launch(3);
-    BOOST_TEST(becomes("majority of (1,2,3)"));
+    BOOST_REQUIRE(becomes("majority of (1,2,3)"));
+    BOOST_REQUIRE(!leave_sole_voter(2));
+    BOOST_TEST(until([&] { return *plan().could_survive_more; }));
+    BOOST_TEST(contains(plan().text, "the autopilot adds no voters"));
 }
 
 // (rule: one-command-one-cluster)
@@ -506,6 +516,10 @@ BOOST_FIXTURE_TEST_CASE(the_listed_servers_find_a_cluster_that_an_unlisted_one_r
         launch(id);
     }
     BOOST_REQUIRE(becomes("majority of (1,2,3), spares {5}"));
+    BOOST_REQUIRE(!leave_sole_voter(5));
+    BOOST_REQUIRE(becomes("majority of (5), spares {1, 2, 3}"));
+    BOOST_REQUIRE(reaches(autopilot_state::blocked));
+    BOOST_TEST(contains(plan().text, "could bootstrap a second cluster"));
     BOOST_REQUIRE(until([&] { return all_are_admitted(); }));
     BOOST_TEST(read(1).value == 5);
 }
