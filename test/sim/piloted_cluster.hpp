@@ -150,8 +150,9 @@ public:
         auto const recovered = configuration_at(leader()).current;
         run_for(2 * dead_after);
         // A lent vote also returns if that gains nothing, as after a server has changed its zone.
+        // Another seat may move with it, to keep the zones as they are.
         if (!c.failed() && leader() != 0 &&
-            returns_votes(recovered, configuration_at(leader()).current))
+            returned_votes(recovered, configuration_at(leader()).current) != 0)
             before = entries();
         is_loaded_ = false;
         run_for(dead_after);
@@ -373,12 +374,16 @@ private:
         reconfigured_at_ = now();
         entries_.emplace(newest(leader), std::move(e));
     }
-    /// Whether all new voters are of zones in which a failed voter was replaced.
-    bool returns_votes(electorate const& before, electorate const& after) const {
-        auto const in = voters_only_in(after, before);
-        return !in.empty() && std::ranges::all_of(in, [&](node_id id) {
+    /// How many new voters are of zones in which a failed voter was replaced.
+    std::ptrdiff_t returned_votes(electorate const& before, electorate const& after) const {
+        return std::ranges::count_if(voters_only_in(after, before), [&](node_id id) {
             return lenders_.contains(after.placement_of(id).zone);
         });
+    }
+    /// Whether all of them are.
+    bool returns_votes(electorate const& before, electorate const& after) const {
+        auto const in = voters_only_in(after, before);
+        return !in.empty() && returned_votes(before, after) == std::ssize(in);
     }
     bool is_requested(quorate::log_id based_on, electorate const& after) const {
         auto const [first, end] = requests_.equal_range(based_on);
