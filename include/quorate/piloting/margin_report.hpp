@@ -37,7 +37,13 @@ inline void report_margin(situation const& s, autopilot_status& status) {
             margin_of(rule, facts, which, {}, failures_counted(voters.size())).survived);
     };
     status.failures_survived = survived(&loss_effect::stops_writes);
-    status.disk_losses_survived = survived(&loss_effect::loses_writes);
+    auto disks = survived(&loss_effect::loses_writes);
+    // A silent voter may have returned, and made a smaller commit quorum than the others can.
+    if (auto const all = slot_set::first(voters.size()); all != facts.any()) {
+        auto const copies = membership::count_copies(rule, all, facts.witnesses, {}, disks + 1);
+        disks = std::min(disks, static_cast<std::uint32_t>(copies.while_protected - 1));
+    }
+    status.disk_losses_survived = disks;
     for (auto const& zone : zones_of(s)) {
         auto const effect = effect_of_loss(rule, facts, seats_in(voters, zone));
         (effect.stops_writes ? status.zones_needed : status.zones_survived).push_back(zone);

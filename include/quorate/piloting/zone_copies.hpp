@@ -3,6 +3,7 @@
 #ifndef QUORATE_PILOTING_ZONE_COPIES_HPP
 #define QUORATE_PILOTING_ZONE_COPIES_HPP
 
+#include <algorithm>
 #include <cstddef>
 #include <quorate/membership/failure_margin.hpp>
 #include <quorate/membership/placement.hpp>
@@ -43,10 +44,12 @@ inline membership::copy_count zone_copies(any_quorum const& quorum, seating cons
 }
 
 /// The lent votes after the seats have moved. A vote need not return from a holder that has the
-/// same role, and is the only voter in its zone (rule: autopilot-keeps-copies).
+/// same role, and is the only voter in its zone (rule: autopilot-keeps-copies). That
+/// settles a vote that its zone has lent in the other direction, too.
 inline std::vector<membership::lent_vote> lent_votes_after(seating const& now,
                                                            seating const& next) {
     std::vector<membership::lent_vote> all;
+    std::vector<std::pair<membership::lent_vote, server const*>> staying;
     for (std::size_t slot = 0; slot < now.size(); ++slot) {
         server const& from = *now[slot];
         server const& to = *next[slot];
@@ -55,8 +58,18 @@ inline std::vector<membership::lent_vote> lent_votes_after(seating const& now,
         auto vote = from.lent_vote.value_or(membership::lent_vote{{}, from.zone, from.witness});
         vote.holder = to.id;
         bool const is_alone = moves && !to.zone.empty() && seats_in(next, to.zone).size() == 1;
-        if (vote.witness != to.witness || !(vote.zone.empty() || vote.zone == to.zone || is_alone))
-            all.push_back(std::move(vote));
+        bool const has_role = vote.witness == to.witness;
+        if (has_role && (vote.zone.empty() || vote.zone == to.zone)) continue;
+        if (has_role && is_alone) staying.emplace_back(std::move(vote), &to);
+        else all.push_back(std::move(vote));
+    }
+    for (auto const& stays : staying) {
+        auto const opposite = std::ranges::find_if(all, [&](membership::lent_vote const& v) {
+            server const& holder = **std::ranges::find(next, v.holder, &server::id);
+            return v.zone == stays.second->zone && holder.zone == stays.first.zone &&
+                   v.witness == stays.first.witness && v.witness == holder.witness;
+        });
+        if (opposite != all.end()) all.erase(opposite);
     }
     return all;
 }

@@ -362,6 +362,20 @@ BOOST_AUTO_TEST_CASE(a_system_for_two_regions_keeps_its_votes_in_both) {
 }
 
 // (rule: autopilot-keeps-copies)
+BOOST_AUTO_TEST_CASE(two_votes_that_zones_have_lent_each_other_are_settled_together) {
+    auto from_b = voter(1, "a");
+    from_b.lent_vote = {{1}, "b"};
+    auto const other = witness(voter(2, "a"));
+    auto from_a = with(voter(5, "b"), server_health::silent, 1h);
+    from_a.lent_vote = {{5}, "a"};
+    auto const after = [&](server const& successor) {
+        return quorate::piloting::lent_votes_after({&from_b, &other, &from_a},
+                                                   {&from_b, &other, &successor});
+    };
+    BOOST_TEST(after(spare(3, "b")).empty());
+    BOOST_TEST(after(spare(3, "c")).size() == 1U);
+}
+
 BOOST_AUTO_TEST_CASE(a_lent_vote_returns_under_another_leader) {
     for (server const& third : {voter(3, "b"), witness(voter(3, "c")), witness(voter(3))}) {
         piloted c{{voter(1, "a"), voter(2, "b"), third, spare(4, "a")}};
@@ -402,6 +416,14 @@ BOOST_AUTO_TEST_CASE(an_unused_margin_is_reported) {
     BOOST_TEST(!could(three_voters_and({spare(4), spare(5)}), three));
     BOOST_TEST(could({voter(1, "a"), voter(2, "a"), voter(3, "b"), witness(spare(4, "c"))}, three));
     BOOST_TEST(!could({voter(1, "a"), voter(2, "a"), voter(3, "b"), spare(4, "b")}, three));
+}
+
+// (rule: one-failure-margin)
+BOOST_AUTO_TEST_CASE(a_silent_voter_may_have_made_a_write_with_fewer_disks) {
+    piloted c{{voter(1), voter(2), voter(3), voter(4)}, "3 of (1, 2, 3, 4:2)"};
+    c.stop(4);
+    c.pass(10s);
+    BOOST_TEST(*c.shown().disk_losses_survived == 1U);
 }
 
 // (rule: one-failure-margin)
