@@ -158,6 +158,7 @@ public:
     }
     void change(std::size_t n, std::vector<quorate::wanted_member> const& members) {
         std::vector<quorate::node_id> ids;
+        ids.reserve(members.size());
         for (auto const& m : members) ids.push_back(m.id);
         result_.reset();
         c_.find(n)->async_change_membership({members, Nodes::majority_of(ids)},

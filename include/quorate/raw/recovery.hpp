@@ -88,7 +88,7 @@ struct stored_log {
             return {errc::store_corrupt,
                     codecs::concat({"the state has entry ", applied.value, ", but the log ends at ",
                                     newest.last().value,
-                                    "; empty both, and replace the member, or begin a new cluster "
+                                    "; empty both, and replace the member, or begin a new cluster ",
                                     "with import_state"})};
         if (auto const* const problem = import_problem()) return {errc::store_foreign, problem};
         return {};
