@@ -530,7 +530,7 @@ BOOST_AUTO_TEST_CASE(duplicates_on_a_slow_link_cause_no_further_requests) {
     s.c.net().chunks_to(4).bytes_per_ms = 2;
     BOOST_TEST(s.c.membership().change(s.leader(), majority::of(1, 2, 3, 4), {}));
     BOOST_TEST(s.c.run_while(seconds{5}, [&] { return s.c.status(4).snapshots.done != 0; }));
-    s.c.set_disk_latency(4, {.hangs_until = s.c.world().now() + seconds{2}});
+    s.c.net().stall(s.leader(), 4, s.c.world().now() + seconds{2});
     // The 40 chunks need twelve seconds.
     BOOST_TEST(s.c.run_while(seconds{18}, [&] { return s.c.membership().counts().done == 1; }));
 }
