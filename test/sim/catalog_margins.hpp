@@ -79,6 +79,9 @@ protected:
         auto const count = [&](slot_set victims, std::size_t needs::*sum) {
             auto const [entry, is_new] = harmed.try_emplace(victims.bits());
             if (is_new) entry->second = try_loss(victims).groups();
+            // With a small commit quorum, a leader that happens to remain would hide the need.
+            for (auto& g : groups())
+                if (!survives(g.oracle(), victims)) entry->second.insert(g.id().value);
             for (std::size_t slot = 0; slot < all.size(); ++slot)
                 if (entry->second.contains(slot)) ++(all[slot].*sum);
         };
