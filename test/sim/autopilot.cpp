@@ -132,6 +132,7 @@ BOOST_AUTO_TEST_CASE(servers_that_are_empty_in_turn_make_no_second_cluster) {
             s.await([&] { return s.was_admitted(n); });
         }
     BOOST_TEST(!s.is_bound(1));
+    for (std::size_t n = 2; n <= 5; ++n) s.stall_link(1, n, {});
     s.settle();
     BOOST_TEST(s.counts["voters readmitted"] == 9U);
 }

@@ -150,11 +150,11 @@ public:
             if (now() < refuses_until_[n][other]) found.insert(other - 1);
         return found;
     }
-    /// Holds back what `a` sends to `b`.
+    /// Holds back what `a` sends to `b`. Zero ends a stall.
     void stall_link(std::size_t a, std::size_t b, duration d) {
         c.net().stall(a, b, now() + d);
         views_[a][b].stalled_until = views_[b][a].stalled_until =
-            std::max(views_[a][b].stalled_until, now() + d);
+            d == duration{} ? now() : std::max(views_[a][b].stalled_until, now() + d);
     }
 
     /// Heals the links and disks. What is held back cannot be released, so stalls last to their
