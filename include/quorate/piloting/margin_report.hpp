@@ -14,6 +14,9 @@
 #include <quorate/quorum_system.hpp>
 #include <string>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 /// What the autopilot reports of the failures that a cluster survives. Pure.
 namespace quorate::inline v1::piloting {
 
@@ -107,5 +110,7 @@ inline std::string lent_vote_text(situation const& s, server const& voter) {
 }
 
 }  // namespace quorate::inline v1::piloting
+
+#include <quorate/macros/pop.hpp>
 
 #endif
