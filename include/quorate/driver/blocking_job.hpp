@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <new>
+#include <quorate/driver/hosting_traits.hpp>
 #include <utility>
 
 namespace quorate::inline v1::driver {
@@ -67,10 +68,6 @@ private:
 /// An answer for `none` only starts a batch.
 enum class lane : std::uint8_t { disk, machine, save, fetch, send, lend, check, none };
 inline constexpr std::size_t lane_count = 7;
-
-/// Whether the jobs on snapshots wait in a queue that the nodes of a host share.
-template <class Policies>
-inline constexpr bool queues_snapshot_jobs = requires { requires Policies::queues_snapshot_jobs; };
 
 /// Runs what a lane has to do, on an executor for that, and then takes what it gave, on the node's
 /// strand. It touches the node's context only through its link, which drops the answer if the

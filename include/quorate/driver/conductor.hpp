@@ -16,6 +16,7 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/command_scan.hpp>
 #include <quorate/driver/context_link.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/identity.hpp>
 #include <quorate/driver/initial_state.hpp>
 #include <quorate/driver/initial_survey.hpp>
@@ -157,7 +158,7 @@ public:
         identity_.begin(r.call, std::move(plan),
                         first_level(options_, machine_.traits(), membership::rule_level<quorum>));
         show_program();
-        if (!is_hosted) says_.board().show_cluster_name(options_.cluster_name);
+        if (!is_hosted<Policies>) says_.board().show_cluster_name(options_.cluster_name);
         advance(event::start);
         says_.tell(life_.state(), identity_, {});
         warn(snapshots_.files_warning());
@@ -171,7 +172,7 @@ public:
                 "the state machine that was passed to this node has no fresh(), so a snapshot is "
                 "loaded into a default-constructed one, and its settings are lost; give it M "
                 "fresh() const, or give the node a factory");
-        if (!is_hosted && machine_.traits().should_load_in_place)
+        if (!is_hosted<Policies> && machine_.traits().should_load_in_place)
             warn(
                 "the state machine has a pointer or no fields, so its state may be elsewhere, and "
                 "may outlive a run; declare static constexpr bool loads_in_place = true, or false "
@@ -254,7 +255,7 @@ public:
     [[gnu::cold]] void prepare(open_request& request) {
         if (auto* const history = snapshots_.history()) history->begin_start(request.fresh);
         if (has_list() && pilot_->close_to_reopen(*pilot_)) return;
-        if (!is_hosted && identity_.may_bootstrap() && !options_.witness)
+        if (!is_hosted<Policies> && identity_.may_bootstrap() && !options_.witness)
             request.fresh =
                 tagged_store(request.fresh, machine_.hosted(), imports(), initial_.get_or_make());
     }
@@ -266,7 +267,7 @@ public:
         bool const has_listened = std::exchange(awaits_port_, false);
         bool const may_load = has_listened ? !a.unusable : check_log(a, types, given_up);
         // A start that fails for its port or its options must leave the program's store alone.
-        awaits_port_ = !is_hosted && may_load && !has_port_ && !given_up &&
+        awaits_port_ = !is_hosted<Policies> && may_load && !has_port_ && !given_up &&
                        machine_.traits().loads_in_place && a.log.last && a.log.identity.cluster;
         if (awaits_port_) return;
         if (may_load) load_state(a, types, given_up);
@@ -280,7 +281,7 @@ public:
     [[gnu::cold]] bool listen_before_load(disk_answer& a, type_record_of<Policies>& types) {
         if (!a.bad && !a.unusable)
             a.unusable = check_stored_rules<rules_of<Policies>>(a.log, types);
-        if (is_hosted || !awaits_port_) return false;
+        if (is_hosted<Policies> || !awaits_port_) return false;
         if (a.unusable) return true;
         a.unusable = is_open() ? identity_.check_configurations(a.log)
                                : failure{errc::cancelled, "the node was stopped"};
@@ -311,7 +312,7 @@ public:
         pump_.start(std::move(from), options_.entropy());
         snapshots_.resume_installation();
         if (snapshots_.history() && snapshots_.history()->needs_sync()) machine_.sync_next_commit();
-        if (!is_hosted && snapshots_.has_lost_count())
+        if (!is_hosted<Policies> && snapshots_.has_lost_count())
             warn(
                 "this node's state is not compared with the others' after a restart; give the "
                 "state machine payload_bytes (doc/durable_machines.md)");
@@ -319,12 +320,13 @@ public:
     }
     /// The store's binding to its cluster is durable.
     void on_bound() {
-        bool const is_importer = !is_hosted && life_.at() == stage::bootstrapping && imports();
+        bool const is_importer =
+            !is_hosted<Policies> && life_.at() == stage::bootstrapping && imports();
         advance(is_importer ? event::bound_to_import : event::bound);
     }
     /// A job of the lane `save` has ended.
     void on_save_job() {
-        if constexpr (!is_hosted)
+        if constexpr (!is_hosted<Policies>)
             if (life_.at() == stage::importing && importer().end_job()) advance(event::imported);
     }
     void on_closed() { advance(event::closed); }
@@ -381,7 +383,7 @@ public:
     /// When `on_timer` is due, once the store is open.
     instant deadline() const {
         // A node that can pause has no periodic timer for its notices.
-        auto at = rules_of<Policies>::rests ? waiting_.first_deadline() : waiting_.deadline();
+        auto at = can_rest<Policies> ? waiting_.first_deadline() : waiting_.deadline();
         if (pilot_ && pilot_->op) at = std::min(at, pilot_->due);
         if (life_.at() != stage::meeting) return at;
         return std::min(at, identity_.bootstrapping().deadline(pump_.now()));
@@ -404,7 +406,6 @@ public:
 
 private:
     friend pilot_support<Policies>;
-    static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
 
     void end_tick(error_code const& why) {
         if (pilot_ && pilot_->op) complete_with_error(pilot_->op, why);
@@ -456,7 +457,7 @@ private:
         return false;
     }
 
-    bool has_list() const { return !is_hosted && has_list_; }
+    bool has_list() const { return !is_hosted<Policies> && has_list_; }
     [[gnu::cold]] void bind_network() {
         network_.bind_cluster(identity_.cluster());
         if (has_list()) pilot_->on_bound(*pilot_);
@@ -482,10 +483,11 @@ private:
         if (auto const& base = snapshots_.anew()) disk_.begin_anew(*base);
         if (a.bad || a.unusable) return;
         // A host starts thousands of replicas, and gives each database a new directory.
-        bool const is_examined = !is_hosted || (!a.log.last && machine_.traits().state);
+        bool const is_examined = !is_hosted<Policies> || (!a.log.last && machine_.traits().state);
         if (is_examined && !snapshots_.restored_index() && !a.log.base.index)
             a.unusable = examine_initial_state(
-                machine_.hosted(), a.log, {imports(), options_.replace_data || given_up, is_hosted},
+                machine_.hosted(), a.log,
+                {imports(), options_.replace_data || given_up, is_hosted<Policies>},
                 initial_.get_or_make());
         else initial_.reset();
         // Commands that need not be applied again are checked only if there is no record.
@@ -582,10 +584,10 @@ private:
             case action::introduce: return introduce();
             case action::write_configuration: return write_configuration();
             case action::save_import:
-                if constexpr (!is_hosted) save_import();
+                if constexpr (!is_hosted<Policies>) save_import();
                 return;
             case action::adopt_import:
-                if constexpr (!is_hosted) importer().adopt();
+                if constexpr (!is_hosted<Policies>) importer().adopt();
                 return report_bootstrap();
             case action::take_part: return take_part();
             case action::hand_over:

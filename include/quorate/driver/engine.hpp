@@ -18,6 +18,7 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/context_link.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/network.hpp>
@@ -69,7 +70,6 @@ private:
     using link_type = context_link<executor_type>;
     using strand_type = typename link_type::strand_type;
     using signal_type = sync_signal_for<typename Policies::log_store, strand_type>;
-    static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
     friend engine<Policies>;
     friend context_watch<pointer>;
     friend blocking_job<running_engine>;
@@ -120,8 +120,8 @@ private:
     void run_posted_batch(bool scheduled) {
         prefetch();
         if (scheduled) scheduled_ = false;
-        bool const is_timer = is_hosted && mail_.take_timer();
-        if (is_hosted && scheduled && !is_timer && !is_batch_due_) return;
+        bool const is_timer = is_hosted<Policies> && mail_.take_timer();
+        if (is_hosted<Policies> && scheduled && !is_timer && !is_batch_due_) return;
         run_batch(
             [&] {
                 if (is_timer) replica_.on_timer();
@@ -131,7 +131,7 @@ private:
     /// With thousands of replicas, a batch rarely finds its own in the processor's cache. This lets
     /// the misses overlap.
     void prefetch() const {
-        if constexpr (is_hosted) {
+        if constexpr (is_hosted<Policies>) {
             codecs::prefetch(&inbox_, &replica_);
             replica_.prefetch();
         }
@@ -272,7 +272,7 @@ void running_engine<Policies>::complete_batch(gathered* calls) {
     set_alarm();
     if (!replica_.is_open() && !signal_.is_awaited()) signal_.close();
     replica_.end_batch();
-    if constexpr (rules_of<Policies>::rests)
+    if constexpr (can_rest<Policies>)
         if (!is_batch_due_ && (replica_.is_idle() || replica_.take_settled())) release_memory();
     // Requests may still come after the node is gone, and no batch would answer them.
     if (replica_.is_over() && inbox_.try_close()) link_.finish();
@@ -281,7 +281,7 @@ void running_engine<Policies>::complete_batch(gathered* calls) {
 template <class Policies>
 bool running_engine<Policies>::submit_sync() {
     [[maybe_unused]] auto& disk = replica_.disk();
-    if constexpr (log_stores::log_sharer<typename Policies::log_store>) {
+    if constexpr (shares_log<Policies>) {
         if (disk.call() == disk_call::open || replica_.closes_database()) return false;
         auto const make_call = [this] {
             return [self = pointer{this}] {
@@ -347,7 +347,7 @@ void running_engine<Policies>::start_job(lane which) {
 template <class Policies>
 void running_engine<Policies>::set_alarm() {
     auto const at = replica_.deadline();
-    if (is_hosted && replica_.set_host_timer(at)) return;
+    if (is_hosted<Policies> && replica_.set_host_timer(at)) return;
     if (!replica_.is_open() && at == instant::max()) return alarm_.close();
     if (!alarm_.is_open()) alarm_.open(options_.clock, link_.strand());
     if (alarm_.covers(at)) return;

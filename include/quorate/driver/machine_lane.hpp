@@ -12,6 +12,7 @@
 #include <quorate/core/on_demand.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/replica_clock.hpp>
 #include <quorate/driver/result_checker.hpp>
@@ -263,7 +264,7 @@ public:
         reached_point_ = is_at_point();
         applied_bytes_ += turn_->bytes;
         // A shared log keeps all entries in memory, so it has none to release.
-        cursor_.advance(turn_->applied, log_stores::log_sharer<store_type> ? 0 : turn_->bytes);
+        cursor_.advance(turn_->applied, shares_log<Policies> ? 0 : turn_->bytes);
         turn_->bytes = 0;
         if (!turn_->bad) time_.end_turn(turn_->applied);
         if (turn_->applied == turn_->last) runs_->clear();
@@ -377,7 +378,7 @@ private:
 
     hosted_machine hosted_;
     replica_clock time_;
-    [[no_unique_address]] std::conditional_t<log_stores::log_sharer<store_type>, no_result_checker,
+    [[no_unique_address]] std::conditional_t<shares_log<Policies>, no_result_checker,
                                              result_checker>
         checker_;
     clock_type clock_;  ///< a copy, because the machine may run in another thread

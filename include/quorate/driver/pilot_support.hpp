@@ -12,6 +12,7 @@
 #include <quorate/driver/cluster_choice.hpp>
 #include <quorate/driver/cluster_search.hpp>
 #include <quorate/driver/conductor.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/pilot_hooks.hpp>
 #include <string>
 #include <utility>
@@ -49,7 +50,6 @@ private:
     using hooks = pilot_hooks<Policies>;
     using quorum = quorum_of<Policies>;
     using configuration = typename hooks::configuration;
-    static constexpr bool is_hosted = conductor<Policies>::is_hosted;
 
     static pilot_support& self(hooks& h) { return static_cast<pilot_support&>(h); }
     template <auto Function, class Result, class... Args>
@@ -67,7 +67,7 @@ private:
         this->on_connected = &call<&pilot_support::take_connection>;
         this->on_down = &call<&pilot_support::note_down>;
         this->waiting_text = &call<&pilot_support::why_waiting>;
-        if constexpr (!is_hosted) add_hooks_for_lists();
+        if constexpr (!is_hosted<Policies>) add_hooks_for_lists();
     }
     void add_hooks_for_lists() {
         this->affiliation = [](hooks& h) { return encoded(self(h).search_.choice.own()); };
@@ -153,7 +153,7 @@ private:
 
     void keep_list(bootstrap_plan<quorum> const& plan) {
         admissions_.list(plan.members);
-        if (is_hosted) return;
+        if (is_hosted<Policies>) return;
         search_.choice.begin(plan.members, node_.options_.id);
         search_.job.may_ask = 1 < plan.members.size() || !plan.find(node_.options_.id);
         writer system;
@@ -208,7 +208,7 @@ private:
     /// Learns from a handshake, and removes a leader from it that this node must not ask. False if
     /// the peer and this node are not meant for one cluster (rule: servers-join-their-own-list).
     bool screen(peer_identity& peer, bool only_asked = false) {
-        if (is_hosted) return true;
+        if (is_hosted<Policies>) return true;
         auto const cluster = node_.identity_.cluster();
         if (!node_.has_list()) return !cluster || !declining_.note(peer, cluster, {});
         auto& choice = search_.choice;

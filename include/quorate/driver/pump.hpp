@@ -17,6 +17,7 @@
 #include <quorate/driver/apply_lag.hpp>
 #include <quorate/driver/contradiction_text.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/rule_guard.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/store_lane.hpp>
@@ -53,7 +54,7 @@ template <class Policies, class Network>
 class pump {
 public:
     using quorum = quorum_of<Policies>;
-    static constexpr bool rests = rules_of<Policies>::rests;
+    static constexpr bool rests = can_rest<Policies>;
     using raft_type = core::raft<quorum, typename Policies::terms, rests>;
     using store_type = typename Policies::log_store;
 
@@ -284,7 +285,7 @@ public:
         auto m = raft_->loaded(l, count_entries(runs), bytes);
         if (!m || would_bind_spare(*m)) return;
         if (!network_.send(parcel{std::move(*m), std::move(runs), {}})) return;
-        if constexpr (shares_links) network_.host().on_entries_sent(l.to.id, bytes);
+        if constexpr (budgets_links) network_.host().on_entries_sent(l.to.id, bytes);
     }
     /// The state machine has applied the log up to here.
     void on_applied(log_index upto) { raft_->applied(upto); }
@@ -331,7 +332,7 @@ public:
     /// Only a batch that is not routine can end the leadership, or drop a peer after `replicate`.
     void end_batch(bool is_routine) {
         if (!is_routine) settle_entries();
-        if constexpr (shares_links) network_.host().pass_turn();
+        if constexpr (budgets_links) network_.host().pass_turn();
     }
     /// Whether another batch should follow, to send a commit index that waits.
     bool commit_waits() const { return batch_.commit_waits; }
@@ -346,8 +347,8 @@ public:
 private:
     /// (rule: links-budget-their-bytes) A node with a log of its own is left out, because a hung
     /// disk of its follower would use up the budget of all groups.
-    static constexpr bool shares_links = rests && log_stores::log_sharer<store_type> &&
-                                         decltype(std::declval<Network&>().host())::budgets_links;
+    static constexpr bool budgets_links =
+        rests && shares_log<Policies> && decltype(std::declval<Network&>().host())::budgets_links;
 
     core::timer_hints timer_hints() {
         core::timer_hints hints;
@@ -366,7 +367,7 @@ private:
         return nullptr;
     }
     void settle_entries() {
-        if constexpr (shares_links)
+        if constexpr (budgets_links)
             network_.host().settle_entries([this](node_id id) {
                 auto const* const p = peer_of(id);
                 // A spared member may have dropped entries, and is not asked about them.
@@ -376,7 +377,7 @@ private:
     }
     /// How many bytes of that load the link has room for.
     std::uint64_t take_room(core::load_request const& l) {
-        if constexpr (shares_links) {
+        if constexpr (budgets_links) {
             // A group may begin to rest while it waits for the link to a slow disk. Entries would
             // then wake only the follower, which would miss its heartbeats.
             if (raft_->state().rest.phase != core::rest_phase::awake)

@@ -16,6 +16,7 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/conductor.hpp>
 #include <quorate/driver/context_link.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/machine_lane.hpp>
@@ -142,7 +143,7 @@ public:
 
         // 2. Entries for followers. They leave before the sync, and travel while the disk works.
         replicate();
-        if constexpr (store_type::blocking && !is_hosted) send();
+        if constexpr (store_type::blocking && !is_hosted<Policies>) send();
 
         // 3. Snapshots may cut the log, so they come before the disk.
         plan_upkeep();
@@ -175,7 +176,7 @@ public:
     /// Completes the calls that wait for what the status says now. The engine has set its alarm and
     /// scheduled the next batch before, so that their handlers do not delay these.
     void end_batch() {
-        if constexpr (pump_type::rests)
+        if constexpr (can_rest<Policies>)
             if (is_open()) {
                 network_.host().set_awake(is_awake());
                 if (pump_.raft() && pump_.raft()->is_resting()) network_.drop_kept();
@@ -337,14 +338,13 @@ private:
     using pump_type = pump<Policies, network_type>;
     /// What the job of the disk lane is doing.
     enum class disk_use : std::uint8_t { none, log, load, types, origin, history, space };
-    static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
     static constexpr bool measures_disk = log_stores::measuring_log<store_type>;
     struct unmeasured_space {
         explicit unmeasured_space(std::uint64_t) {}
     };
 
     bool is_awake() const {
-        if constexpr (pump_type::rests) return conductor_.runs() && pump_.raft()->is_awake();
+        if constexpr (can_rest<Policies>) return conductor_.runs() && pump_.raft()->is_awake();
         else return true;
     }
 
@@ -374,7 +374,7 @@ private:
     }
     /// Calls that still wait need the next commit index (rule: readers-get-commits-at-once).
     void note_readers() {
-        if constexpr (pump_type::rests) {
+        if constexpr (can_rest<Policies>) {
             if (!is_open()) return;
             if (waiters_.awaits_entries()) pump_.want_commits(core::reader_timeouts);
             else if (status_waiters_.awaits_commits()) pump_.want_commits(1);
@@ -401,7 +401,7 @@ private:
         report_full_disk(p.message);
         if (std::holds_alternative<messages::append>(p.message.body)) note_readers();
         if (machine_.checker().receive(p, *pump_.raft(), network_)) return;
-        if constexpr (!pump_type::rests)
+        if constexpr (!can_rest<Policies>)
             if (link_reports::is_report(p.message))
                 return network_.reported_links().receive(
                     p, pump_.now() + 2 * options_.core.election_timeout, *pump_.raft());
@@ -464,7 +464,7 @@ private:
             machine_.checker().poll(pump_.now(), *pump_.raft(), network_, says_);
     }
     void report_links() {
-        if constexpr (!pump_type::rests) {
+        if constexpr (!can_rest<Policies>) {
             if (!is_open() || !pump_.works()) return;
             auto const& raft = *pump_.raft();
             auto& reports = network_.reported_links();
@@ -479,7 +479,7 @@ private:
         if (pump_.bad()) return conductor_.stop_for_failure();
         if (!is_routine() || quorums::lease_holder<quorum>) admin_.settle();
         if (conductor_.stop_if_handed_over() || !pump_.raft()) return request_upkeep();
-        auto const applied = is_hosted ? machine_.applied() : snapshots_.applied();
+        auto const applied = is_hosted<Policies> ? machine_.applied() : snapshots_.applied();
         auto const* const reads = waiters_.reads_if_any();
         batch_figures figures{applied, budget().count(), budget().bytes(),
                               reads ? reads->size() : 0, pump_.measure_lag(applied)};
@@ -502,7 +502,7 @@ private:
     /// Whether this batch has so far only appended, replicated, synced and applied commands. It
     /// then leaves out the *upkeep*: snapshots, space, the membership and operators' calls. With
     /// thousands of replicas, each part that a batch looks at costs cache misses.
-    bool is_routine() const { return is_hosted && is_routine_ && !pump_.has_upkeep(); }
+    bool is_routine() const { return is_hosted<Policies> && is_routine_ && !pump_.has_upkeep(); }
     void request_upkeep() {
         upkeep_at_ = 0;
         is_routine_ = false;
@@ -534,7 +534,7 @@ private:
     }
     /// How many bytes of commands can be appended or applied before upkeep is due; 0 if it is now.
     std::uint64_t idle_bytes() {
-        if constexpr (is_hosted && log_stores::bounded_log<store_type>) {
+        if constexpr (is_hosted<Policies> && log_stores::bounded_log<store_type>) {
             if (!conductor_.runs() || !pump_.works() || waiters_.is_disk_full()) return 0;
             auto const& raft = *pump_.raft();
             if (!raft.leader() || raft.is_removed() || raft.waits_for_lease() ||
@@ -587,7 +587,7 @@ private:
         machine_.run();
         end_turn();
         // A lazy follower applies as it begins to rest, and then gets no batch for a long time.
-        if constexpr (pump_type::rests)
+        if constexpr (can_rest<Policies>)
             if (is_idle() && upkeep_at_ <= handled_bytes()) return true;
         return !pump_.bad() && machine_.has_more(*pump_.raft());
     }
@@ -615,7 +615,7 @@ private:
         if (auto* const writes = waiters_.writes_if_any())
             writes->applied(machine_.results(), raft.self(), network_);
         auto const unneeded =
-            is_hosted || waiters_.watchers.were_used() ? log_index{} : raft.held_by_all();
+            is_hosted<Policies> || waiters_.watchers.were_used() ? log_index{} : raft.held_by_all();
         bool const is_abandoned = machine_.is_suspended();
         auto bad = machine_.end(waiters_.reads_if_any(), unneeded);
         if (auto* const history = snapshots_.history())
@@ -654,7 +654,7 @@ private:
     /// The replicas of a host share its rate equally.
     std::uint64_t check_rate() const {
         auto rate = options_.check_bytes_per_second;
-        if constexpr (queues_snapshot_jobs<Policies>)
+        if constexpr (is_hosted<Policies>)
             rate /= std::max<std::uint64_t>(Policies::replica_count(options_), 1);
         return std::max<std::uint64_t>(rate, 1);
     }
@@ -751,7 +751,7 @@ private:
             if (auto* const request = disk_.opening()) conductor_.prepare(*request);
             disk_.run();
         }
-        if constexpr (log_stores::log_sharer<store_type>)
+        if constexpr (shares_log<Policies>)
             if (closes_database()) machine_.hosted().destroy();
         if (auto* const opened = disk_.opened()) conductor_.check_store(*opened, types_);
     }
@@ -866,7 +866,7 @@ private:
         if (snapshots_.is_receiving()) return;
         // The host may be full of entries that it cannot compact, because no leader confirms them.
         // A database takes none of the host's memory, so any snapshot frees that.
-        if constexpr (log_stores::log_sharer<store_type>)
+        if constexpr (shares_log<Policies>)
             if (machine_.hosted().has_database() &&
                 pump_.raft()->commit() < pump_.raft()->last_index())
                 return network_.set_snapshot_bytes_max(room);
@@ -914,7 +914,7 @@ private:
     }
     /// A node that does not rest has a batch at each heartbeat.
     instant space_deadline() const {
-        if constexpr (measures_disk && pump_type::rests) return space_.deadline(pump_.now());
+        if constexpr (measures_disk && can_rest<Policies>) return space_.deadline(pump_.now());
         else return instant::max();
     }
 

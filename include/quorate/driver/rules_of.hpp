@@ -4,15 +4,14 @@
 #define QUORATE_DRIVER_RULES_OF_HPP
 
 #include <quorate/core/rules.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/node/quorum_of.hpp>
-#include <quorate/transport.hpp>
 
 namespace quorate::inline v1::driver {
 
 /// How a node of these policies decides.
 template <class Policies>
-using rules_of = core::rules<quorum_of<Policies>, typename Policies::terms,
-                             transports::peer_watcher<typename Policies::transport>>;
+using rules_of = core::rules<quorum_of<Policies>, typename Policies::terms, can_rest<Policies>>;
 
 }  // namespace quorate::inline v1::driver
 

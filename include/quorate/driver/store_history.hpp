@@ -14,6 +14,7 @@
 #include <quorate/core/log_view.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/blocking_job.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/run_file.hpp>
 #include <quorate/driver/run_record.hpp>
@@ -291,8 +292,7 @@ template <class Policies>
 core::on_demand<store_history> make_history([[maybe_unused]] node_options<Policies> const& options,
                                             [[maybe_unused]] machine_traits const& machine) {
     core::on_demand<store_history> made;
-    if constexpr (!queues_snapshot_jobs<Policies> &&
-                  !log_stores::volatile_log<typename Policies::log_store>)
+    if constexpr (!is_hosted<Policies> && !log_stores::volatile_log<typename Policies::log_store>)
         if (machine.is_durable || machine.loads_in_place)
             if (auto file = run_file::of(options)) made.get_or_make(std::move(*file), machine);
     return made;

@@ -10,6 +10,7 @@
 #include <optional>
 #include <quorate/core/lazy_commit.hpp>
 #include <quorate/core/on_demand.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/store_lane.hpp>
@@ -394,8 +395,7 @@ private:
     template <class Pump>
     write_limits limits_now(Pump& pump) {
         write_limits limits{disk_backlog(), disk_level_of(options_.id), pump.note_disk_levels(),
-                            network_.host().has_full_member(),
-                            log_stores::log_sharer<typename Policies::log_store>};
+                            network_.host().has_full_member(), shares_log<Policies>};
         if constexpr (log_stores::bounded_log<typename Policies::log_store>)
             limits.log = disk_.store().quota();
         return limits;
@@ -470,7 +470,7 @@ private:
     static error_code full_disk_error() {
         static error_code const error = as_error_code(
             errc::queue_full,
-            log_stores::log_sharer<typename Policies::log_store>
+            shares_log<Policies>
                 ? "this host's disk is full, or it has reached live_bytes_max, so it lacks the "
                   "newest writes: read at the group's leader"
                 : "this node's disk is full, so it lacks the newest writes: read at another node");
