@@ -185,6 +185,7 @@ struct lone_replica {
         events.emplace_back(own.is_expired ? "expired" : "valid");
     }
     void on_timer() { events.emplace_back("timer"); }
+    void on_link_has_room() { events.emplace_back("link has room"); }
     void on_disk_recovered() { events.emplace_back("disk recovered"); }
     void note(std::string const& what, node_id id) {
         events.push_back(what + " " + std::to_string(id.value));

@@ -95,6 +95,7 @@ public:
     }
     void on_certificate(certificate_status const& own) { put(aged{own}); }
     void on_disk_recovered() { wake_(node_); }
+    void on_link_has_room() { wake_(node_); }
     void on_timer() {
         has_timer_expired_ = true;
         wake_(node_);

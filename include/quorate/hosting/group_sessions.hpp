@@ -33,6 +33,7 @@ struct group_event {
         answer,
         certificate,
         disk_recovered,
+        link_has_room,
         timer
     };
 

@@ -664,6 +664,9 @@ private:
                 return;
             case group_event::kind::disk_recovered:
                 if constexpr (requires { r.on_disk_recovered(); }) r.on_disk_recovered();
+                return;
+            case group_event::kind::link_has_room:
+                if constexpr (requires { r.on_link_has_room(); }) r.on_link_has_room();
         }
     }
 
@@ -763,12 +766,12 @@ private:
         if (has_table_changed_ || !attached_.empty()) schedule_round();
         set_alarm();
     }
-    /// Lets groups run a batch that have waited for room on a link, as they do for a slow disk.
+    /// Lets groups run a batch that have waited for room on a link.
     void give_turns() {
         for (auto due = bytes_.take_due(); !due.empty(); due = bytes_.take_due())
             for (group_id const group : due) {
                 auto const* const p = find(group);
-                if (p) p->on_event(p->receiver, {group_event::kind::disk_recovered}, certificate_);
+                if (p) p->on_event(p->receiver, {group_event::kind::link_has_room}, certificate_);
                 else bytes_.pass(group);
             }
     }
