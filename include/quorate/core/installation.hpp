@@ -9,6 +9,7 @@
 #include <quorate/core/lease.hpp>
 #include <quorate/core/office.hpp>
 #include <quorate/core/stall.hpp>
+#include <quorate/core/snapshot_progress.hpp>
 #include <quorate/core/state.hpp>
 #include <quorate/core/term_history.hpp>
 #include <quorate/types.hpp>
@@ -55,7 +56,7 @@ void fetch_offered(state<Rules>& s, message const& m, snapshot_id const& offered
         in->moved = s.now;
         out.fetch = fetch_request{m.from, offered};
     }
-    in->offer = m;
+    note_offer(*in, m);
 }
 
 /// Handles the offer of a snapshot. Of one that this log reaches nothing is needed but the news

@@ -9,6 +9,7 @@
 #include <quorate/core/state.hpp>
 #include <quorate/message.hpp>
 #include <quorate/time.hpp>
+#include <utility>
 #include <variant>
 
 // Hides macros of other libraries from this header.
@@ -30,6 +31,16 @@ inline void note_fetched(incoming_snapshot& in, std::uint64_t done, std::uint64_
     in.done = in.lost + done;
     in.of = in.lost + of;
     in.moved = now;
+}
+
+/// Keeps the newest offer. A new session may belong to a new change, which must not fail for the
+/// attempts that an earlier change has used.
+inline void note_offer(incoming_snapshot& in, message const& offer) {
+    auto const session = [](message const& m) {
+        return std::pair{m.term, std::get<messages::snapshot_offer>(m.body).session};
+    };
+    if (session(offer) != session(in.offer)) in.attempts = 0;
+    in.offer = offer;
 }
 
 /// Tells a change whose new voters may be waiting for this member's transfer.

@@ -82,4 +82,18 @@ BOOST_AUTO_TEST_CASE(a_fetch_that_begins_again_counts_five_times_and_then_only_i
     BOOST_TEST(f.in.of - f.in.done == 99U);
 }
 
+BOOST_AUTO_TEST_CASE(a_new_session_or_term_gives_a_fetch_five_more_attempts) {
+    auto const offer = [](std::uint64_t term, std::uint64_t session) {
+        return message{{}, {}, {term}, {}, messages::snapshot_offer{{session}, 0, {}, {}}};
+    };
+    fetch f;
+    f.in.offer = offer(1, 1);
+    for (auto const& m : {offer(1, 1), offer(1, 2), offer(2, 2)})
+        for (int attempt = 1; attempt <= 20; ++attempt) {
+            core::note_offer(f.in, m);
+            BOOST_TEST(f.counts(10) == (attempt <= 5));
+            BOOST_TEST(f.counts(900) == (attempt <= 5));
+        }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
