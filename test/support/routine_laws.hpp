@@ -85,7 +85,8 @@ private:
         if (is_news && h.outside + timeout_ / 4 < now) return "is a member, but says it is removed";
 
         bool const are_all_up = std::ranges::all_of(nodes, &node::runs);
-        bool const can_ask = are_all_up && h.knew_itself && !(n.voters & members_).empty();
+        // A member that is being added again may have only an old configuration.
+        bool const can_ask = are_all_up && h.knew_itself && !(n.voters & voters_).empty();
         if (is_member || n.says_removed || !can_ask) h.excused = now;
         if (h.excused + unaware_max * timeout_ < now) return "does not learn that it is removed";
 
