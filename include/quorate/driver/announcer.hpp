@@ -210,6 +210,9 @@ public:
         tell(events::notice{text});
         board_.set(&node_status::text, std::move(text));
     }
+    void notice_if_any(std::string text) {
+        if (!text.empty()) notice(std::move(text));
+    }
     /// A notice that the default observer prints.
     void warn(std::string text) {
         tell(events::needs_attention{board_.now().id, text});

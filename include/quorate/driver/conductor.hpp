@@ -341,6 +341,27 @@ public:
     void save_origin(type_record_of<Policies>& types) { pilot_->save(*pilot_, types); }
     void end_saving_origin() { pilot_->end_saving(*pilot_); }
 
+    /// True if the disk must run `record_run`; `end_recording_run` follows.
+    bool begin_recording_run() {
+        auto* const history = snapshots_.history();
+        if (!history || disk_.call() == disk_call::open) return false;
+        if (is_closing()) {
+            auto const at = machine_.applied();
+            auto const term = pump_.raft() && at ? pump_.raft()->term_at(at) : std::nullopt;
+            history->on_stop(term && machine_.is_free() ? log_id{*term, at} : log_id{},
+                             machine_.past().payload_bytes);
+        }
+        return history->begin_job();
+    }
+    /// Blocks.
+    void record_run() {
+        if (auto* const history = snapshots_.history()) history->run_job(machine_.hosted());
+    }
+    void end_recording_run() {
+        if (auto* const history = snapshots_.history())
+            if (auto text = history->end_job(); !text.empty()) says_.warn(std::move(text));
+    }
+
     // ---- in each batch
 
     /// Before anything is sent by it: a member that has moved must not be asked at its old address.

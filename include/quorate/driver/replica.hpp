@@ -17,6 +17,7 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/conductor.hpp>
 #include <quorate/driver/context_link.hpp>
+#include <quorate/driver/disk_scheduler.hpp>
 #include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
@@ -205,8 +206,7 @@ public:
         if (!is_open()) return is_suspended_ ? abandons_turn_at_ : instant::max();
         if (conductor_.is_asking()) return conductor_.deadline();
         if (!pump_.raft()) return says_.opening_due(pump_.now());
-        bool const is_disk_busy = disk_use_ != disk_use::none && disk_use_ != disk_use::log;
-        return std::min({pump_.deadline(is_disk_busy), waiters_.deadline(), check_deadline(),
+        return std::min({pump_.deadline(tasks_.blocks_log()), waiters_.deadline(), check_deadline(),
                          machine_.checker().deadline(pump_.now()),
                          is_routine() ? instant::max() : upkeep_deadline()});
     }
@@ -254,7 +254,7 @@ public:
         if (which == lane::machine)
             return options_.machine || machine.defers || machine.loads_in_place;
         if (!machine.loads_in_place) return false;
-        if (which == lane::disk && disk_use_ == disk_use::history)
+        if (which == lane::disk && tasks_.current() == disk_task::history)
             return snapshots_.history()->uses_machine();
         if (which == lane::disk) return disk_.call() == disk_call::open;
         return which == lane::save && snapshots_.uses_machine();
@@ -285,7 +285,7 @@ public:
         if constexpr (events::heard_by<observer_type, events::disk_used>) {
             run_disk();
         } else if (auto const upto = disk_.run_shared_sync(pump_.now())) {
-            disk_use_ = disk_use::none;
+            tasks_.end();
             return pump_.on_durable(upto);
         }
         end(lane::disk);
@@ -313,8 +313,6 @@ private:
     using observer_type = typename Policies::observer;
     using network_type = network_of<Policies>;
     using pump_type = pump<Policies, network_type>;
-    /// What the job of the disk lane is doing.
-    enum class disk_use : std::uint8_t { none, log, load, types, origin, history, space };
     static constexpr bool measures_disk = log_stores::measuring_log<store_type>;
     struct unmeasured_space {
         explicit unmeasured_space(std::uint64_t) {}
@@ -666,7 +664,7 @@ private:
         while (begin_disk()) {
             if constexpr (store_type::blocking) {
                 // A host's node would run a submitted job on the strand, where nothing may block.
-                if (disk_use_ == disk_use::types || !engine.submit_sync())
+                if (tasks_.current() == disk_task::types || !engine.submit_sync())
                     engine.start_job(lane::disk);
                 break;
             } else if (needs_machine_executor(lane::disk)) {
@@ -690,41 +688,24 @@ private:
         // The log is closed last: its lock guards all that a node uses, also the snapshots.
         if (conductor_.is_closing() && (machine_.is_busy() || snapshots_.is_busy())) return false;
         if (conductor_.is_closing() && machine_.is_checking()) return false;
-        if (disk_use_ != disk_use::none) return false;
-        if (std::exchange(is_load_due_, false)) disk_use_ = disk_use::load;
-        else if (must_record_types()) disk_use_ = disk_use::types;
-        else if (begin_recording_run()) disk_use_ = disk_use::history;
-        else if (conductor_.begin_saving_origin()) disk_use_ = disk_use::origin;
-        else if (begin_measuring()) disk_use_ = disk_use::space;
-        else if (disk_.begin(static_cast<bool>(pump_.bad()), pump_.now()))
-            disk_use_ = disk_use::log;
-        return disk_use_ != disk_use::none;
-    }
-    bool begin_recording_run() {
-        auto* const history = snapshots_.history();
-        if (!history || disk_.call() == disk_call::open) return false;
-        if (conductor_.is_closing()) {
-            auto const at = machine_.applied();
-            auto const term = pump_.raft() && at ? pump_.raft()->term_at(at) : std::nullopt;
-            history->on_stop(term && machine_.is_free() ? log_id{*term, at} : log_id{},
-                             machine_.past().payload_bytes);
-        }
-        return history->begin_job();
+        if (!tasks_.is_idle()) return false;
+        return tasks_.begin_load() || tasks_.begin_if(disk_task::types, must_record_types()) ||
+               tasks_.begin_if(disk_task::history, conductor_.begin_recording_run()) ||
+               tasks_.begin_if(disk_task::origin, conductor_.begin_saving_origin()) ||
+               tasks_.begin_if(disk_task::space, begin_measuring()) ||
+               tasks_.begin_if(disk_task::log,
+                               disk_.begin(static_cast<bool>(pump_.bad()), pump_.now()));
     }
     /// Blocks.
     void run_disk() {
-        if (auto* const history = snapshots_.history(); history && disk_use_ == disk_use::history)
-            return history->run_job(machine_.hosted());
-        if (disk_use_ == disk_use::origin) return conductor_.save_origin(types_);
+        auto const task = tasks_.current();
+        if (task == disk_task::history) return conductor_.record_run();
+        if (task == disk_task::origin) return conductor_.save_origin(types_);
         if constexpr (measures_disk)
-            if (disk_use_ == disk_use::space)
+            if (task == disk_task::space)
                 return space_.measure([this] { return disk_.store().free_space(); });
-        if (disk_use_ == disk_use::types) {
-            if (auto bad = guarded("the file policy", [&] { return types_.write(); }))
-                types_failure_.get_or_make(std::move(bad));
-            return;
-        }
-        if (disk_use_ == disk_use::log) {
+        if (task == disk_task::types) return tasks_.write_types(types_);
+        if (task == disk_task::log) {
             if (auto* const request = disk_.opening()) conductor_.prepare(*request);
             disk_.run();
         }
@@ -733,17 +714,17 @@ private:
         if (auto* const opened = disk_.opened()) conductor_.check_store(*opened, types_);
     }
     void end_disk() {
-        auto const done = std::exchange(disk_use_, disk_use::none);
-        if (done == disk_use::types) return end_types();
-        if (done == disk_use::origin) return conductor_.end_saving_origin();
-        if (done == disk_use::space) return end_measuring();
-        if (auto* const history = snapshots_.history(); history && done == disk_use::history) {
-            if (auto text = history->end_job(); !text.empty()) says_.warn(std::move(text));
-            return;
+        switch (tasks_.end()) {
+            case disk_task::types: return says_.notice_if_any(tasks_.end_types(pump_.now()));
+            case disk_task::origin: return conductor_.end_saving_origin();
+            case disk_task::space: return end_measuring();
+            case disk_task::history: return conductor_.end_recording_run();
+            default: return end_log_call();
         }
+    }
+    void end_log_call() {
         if (auto* const opened = disk_.opened())
-            is_load_due_ = conductor_.listen_before_load(*opened, types_);
-        if (is_load_due_) return;
+            if (conductor_.listen_before_load(*opened, types_)) return tasks_.request_load();
         bool const was_short = disk_.is_short();
         if (disk_.put_off(pump_.now())) {
             if (!was_short) conductor_.tell(disk_.shortage() + "; retrying until it succeeds");
@@ -795,20 +776,8 @@ private:
         constexpr bool has_rules = has_rule_file<rules_of<Policies>, decltype(types_)>;
         bool const has_no_types = !pump_.has_new_command();
         if ((has_no_types && !has_rules) || !is_open() || !pump_.works()) return false;
-        if (types_pause_.until != instant::max() && !types_pause_.has_passed(pump_.now()))
-            return false;
-        auto const* const c = pump_.raft()->configuration();
-        bool const lacks_types =
-            c && !has_no_types && types_.extend_to(machine_.traits().usable(c->era.level));
-        return must_record_rules<rules_of<Policies>>(types_, *pump_.raft()) || lacks_types;
-    }
-    /// The log does not depend on the record. If the disk has failed, its next sync says so.
-    void end_types() {
-        auto const bad = std::move(types_failure_);
-        if (bad && types_pause_.length == duration{})
-            says_.notice("cannot record the command types yet, will retry: " + bad->text);
-        if (bad) types_pause_.begin(pump_.now());
-        else types_pause_ = {};
+        return tasks_.must_write_types<rules_of<Policies>>(types_, *pump_.raft(), machine_.traits(),
+                                                           !has_no_types, pump_.now());
     }
 
     // ---- space
@@ -913,13 +882,10 @@ private:
     stuck_log stuck_;
     core::on_demand<storage_check> check_;
     status_waiters status_waiters_;
-    core::on_demand<failure> types_failure_;  ///< from the job that writes the record
-    shortage_pause types_pause_;  ///< before the record is written again after a failure
+    disk_scheduler tasks_;
     term settled_in_;
     instant abandons_turn_at_ = instant::max();
     std::uint64_t upkeep_at_ = 0;  ///< upkeep is due when `handled_bytes()` reaches this
-    disk_use disk_use_ = disk_use::none;
-    bool is_load_due_ = false;  ///< the log is open, and its call has not ended
     bool is_routine_ = false;
     bool is_suspended_ = false;  ///< the turn waits for a deferred `apply`, and has no job
 };
