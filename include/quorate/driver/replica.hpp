@@ -20,12 +20,12 @@
 #include <quorate/driver/disk_scheduler.hpp>
 #include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/inbox.hpp>
+#include <quorate/driver/log_space.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
-#include <quorate/driver/space_monitor.hpp>
 #include <quorate/driver/storage_check.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/stored_rules.hpp>
@@ -43,7 +43,6 @@
 #include <quorate/turn_done.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
-#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -313,10 +312,6 @@ private:
     using observer_type = typename Policies::observer;
     using network_type = network_of<Policies>;
     using pump_type = pump<Policies, network_type>;
-    static constexpr bool measures_disk = log_stores::measuring_log<store_type>;
-    struct unmeasured_space {
-        explicit unmeasured_space(std::uint64_t) {}
-    };
 
     bool is_awake() const {
         if constexpr (can_rest<Policies>) return conductor_.runs() && pump_.raft()->is_awake();
@@ -373,7 +368,9 @@ private:
         if (auto const* reply = std::get_if<messages::heartbeat_reply>(&p.message.body))
             waiters_.on_heartbeat_reply(p.message.from, *reply, *pump_.raft());
         if (!p.entries.empty() && must_compact_first()) return;
-        report_full_disk(p.message);
+        // Each heartbeat reply carries the disk's level. The leader's core ignores session 0.
+        if (auto const& m = p.message; space_.must_report_before(m, pump_.raft()->self()))
+            network_.send({{m.to, m.from, m.term, m.start, messages::heartbeat_reply{}}, {}, {}});
         if (std::holds_alternative<messages::append>(p.message.body)) note_readers();
         if (machine_.checker().receive(p, *pump_.raft(), network_)) return;
         if constexpr (!can_rest<Policies>)
@@ -523,8 +520,9 @@ private:
         }
     }
     instant upkeep_deadline() const {
-        return std::min(
-            {admin_.deadline(), snapshots_.deadline(), conductor_.deadline(), space_deadline()});
+        // A node that does not rest has a batch at each heartbeat, and measures then.
+        return std::min({admin_.deadline(), snapshots_.deadline(), conductor_.deadline(),
+                         can_rest<Policies> ? space_.deadline(pump_.now()) : instant::max()});
     }
 
     // ---- the replicated clock
@@ -701,9 +699,7 @@ private:
         auto const task = tasks_.current();
         if (task == disk_task::history) return conductor_.record_run();
         if (task == disk_task::origin) return conductor_.save_origin(types_);
-        if constexpr (measures_disk)
-            if (task == disk_task::space)
-                return space_.measure([this] { return disk_.store().free_space(); });
+        if (task == disk_task::space) return space_.measure(disk_.store());
         if (task == disk_task::types) return tasks_.write_types(types_);
         if (task == disk_task::log) {
             if (auto* const request = disk_.opening()) conductor_.prepare(*request);
@@ -717,7 +713,9 @@ private:
         switch (tasks_.end()) {
             case disk_task::types: return says_.notice_if_any(tasks_.end_types(pump_.now()));
             case disk_task::origin: return conductor_.end_saving_origin();
-            case disk_task::space: return end_measuring();
+            case disk_task::space:
+                if (is_open()) space_.end_measuring(says_, network_, snapshots_);
+                return;
             case disk_task::history: return conductor_.end_recording_run();
             default: return end_log_call();
         }
@@ -789,35 +787,24 @@ private:
             snapshots_.bound_log(store.quota());
             decline_if_stuck(store.quota().is_reached());
         }
-        if constexpr (requires { store.expect_snapshot(std::uint64_t{}); })
-            store.expect_snapshot(snapshots_.bytes_needed());
-        if constexpr (measures_disk) {
-            snapshots_.reserve_from(space_);
-            ask_for_smaller_snapshot(space_.room() / 2);
-        } else if constexpr (requires { store.shared_space(); }) {
-            snapshots_.reserve_from(store.shared_space());
-            ask_for_smaller_snapshot(store.shared_space().room() / 8);  // other groups ask too
-        }
+        space_.reserve(store, snapshots_);
+        if constexpr (log_space<store_type>::knows_room) ask_for_smaller_snapshot();
     }
     void decline_if_stuck(bool is_at_limit) {
         auto const progress =
             pump_.raft()->base().index.value + machine_.applied().value + snapshots_.bytes_saved();
         if (stuck_.update(is_at_limit, progress, pump_.now(), stall_time())) decline_if_unfit();
     }
-    /// A full member asks for a snapshot that fits into `room`, and is smaller than its own
-    /// (rule: full-members-take-smaller-snapshots). The size stays fixed during a transfer, which
-    /// itself uses up the room.
-    void ask_for_smaller_snapshot(std::uint64_t room) {
+    /// The size stays fixed during a transfer, which itself uses up the room.
+    void ask_for_smaller_snapshot() {
         if (!waiters_.is_disk_full()) return network_.set_snapshot_bytes_max(0);
         if (snapshots_.is_receiving()) return;
         // The host may be full of entries that it cannot compact, because no leader confirms them.
         // A database takes none of the host's memory, so any snapshot frees that.
-        if constexpr (shares_log<Policies>)
-            if (machine_.hosted().has_database() &&
-                pump_.raft()->commit() < pump_.raft()->last_index())
-                return network_.set_snapshot_bytes_max(room);
-        auto const own = says_.board().now().snapshots.bytes;
-        network_.set_snapshot_bytes_max(std::min(room, own / 8 * 7));
+        bool const any_size_helps = shares_log<Policies> && machine_.hosted().has_database() &&
+                                    pump_.raft()->commit() < pump_.raft()->last_index();
+        network_.set_snapshot_bytes_max(space_.snapshot_bytes_max(
+            disk_.store(), says_.board().now().snapshots.bytes, any_size_helps));
     }
     /// Whether this follower drops new entries, which its leader will send again. It does so only
     /// while it has committed entries to compact: otherwise it might need the new ones to commit
@@ -828,40 +815,9 @@ private:
                    pump_.raft()->base().index < pump_.raft()->commit();
         else return false;
     }
-    /// A new leader probes before its first heartbeat. It must hear of a full disk before the
-    /// answer, or it would send all that this node lacks. Its core ignores a reply of session 0.
-    void report_full_disk([[maybe_unused]] message const& m) {
-        if constexpr (measures_disk) {
-            if (space_.status().level < disk_level::full) return;
-            auto const* const probe = std::get_if<messages::append>(&m.body);
-            if (!probe || probe->count != 0 || m.to != pump_.raft()->self()) return;
-            network_.send({{m.to, m.from, m.term, m.start, messages::heartbeat_reply{}}, {}, {}});
-        }
-    }
     bool begin_measuring() {
-        if constexpr (measures_disk) {
-            if (!is_open() || !pump_.works() || disk_.call() != disk_call::none ||
-                !space_.is_due(pump_.now(), disk_.appended_bytes()))
-                return false;
-            space_.begin(pump_.now(), disk_.appended_bytes(), snapshots_.bytes_needed());
-        }
-        return measures_disk;
-    }
-    void end_measuring() {
-        if constexpr (measures_disk) {
-            if (!is_open()) return;
-            auto news = space_.end(snapshots_.bytes_needed());
-            if (!news.empty()) says_.notice(std::move(news));
-            says_.board().set(&node_status::disk, space_.status());
-            network_.set_disk_level(space_.status().level);
-            bool const fits = says_.board().now().snapshots.bytes < space_.room();
-            snapshots_.compact_early(fits ? space_.need() : compaction_need::trim);
-        }
-    }
-    /// A node that does not rest has a batch at each heartbeat.
-    instant space_deadline() const {
-        if constexpr (measures_disk && can_rest<Policies>) return space_.deadline(pump_.now());
-        else return instant::max();
+        return is_open() && pump_.works() && disk_.call() == disk_call::none &&
+               space_.begin_measuring(pump_.now(), disk_.appended_bytes(), snapshots_);
     }
 
     // Each part uses only those before it. The waiters get the pump as an argument. The state
@@ -878,7 +834,7 @@ private:
     admin_calls<Policies, pump_type, network_type> admin_;
     snapshots<Policies, network_type> snapshots_;
     conductor<Policies> conductor_;
-    [[no_unique_address]] std::conditional_t<measures_disk, space_monitor, unmeasured_space> space_;
+    [[no_unique_address]] log_space<store_type> space_;
     stuck_log stuck_;
     core::on_demand<storage_check> check_;
     status_waiters status_waiters_;
