@@ -31,6 +31,7 @@
 #include <quorate/driver/stored_rules.hpp>
 #include <quorate/driver/stuck_log.hpp>
 #include <quorate/driver/type_record.hpp>
+#include <quorate/driver/upkeep_schedule.hpp>
 #include <quorate/driver/waiters/admin_calls.hpp>
 #include <quorate/driver/waiters/status_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
@@ -101,7 +102,7 @@ public:
     /// All that happens in one batch happens at one time. `is_scheduled`: `run_batch` has asked
     /// for it.
     void begin_batch(instant now, bool is_scheduled) {
-        is_routine_ = upkeep_at_ != 0;
+        upkeep_.begin_batch();
         pump_.begin_batch(now, is_scheduled);
         waiters_.begin_batch(now);
         if (keeps_time()) machine_.time().begin_batch(pump_.view());
@@ -113,7 +114,7 @@ public:
     bool run_batch(std::vector<mail::letter>& letters, gathered& calls, Engine& engine) {
         // 1. Inputs. Their effects are staged in the log and queued in the network.
         for (auto& letter : letters) {
-            if (!mail::is_routine(letter)) request_upkeep();
+            if (!mail::is_routine(letter)) upkeep_.request();
             if (is_open()) codecs::match(letter, [this](auto& l) { this->on_letter(l); });
         }
         on_calls(calls);
@@ -217,7 +218,7 @@ public:
 
     /// A request goes to the part that has an `on` for it.
     void on(any_request<quorum>& r) {
-        request_upkeep();
+        upkeep_.request();
         codecs::match(r, [this](auto& request) {
             if constexpr (requires { admin_.on(request, error_code{}); })
                 admin_.on(request, conductor_.runs() ? error_code{} : conductor_.why_not());
@@ -228,7 +229,7 @@ public:
         });
     }
     void on_timer() {
-        request_upkeep();
+        upkeep_.request();
         if (!is_open()) return;
         if (conductor_.is_asking()) return conductor_.on_timer();
         if (!pump_.raft()) return says_.tell_opening();
@@ -269,7 +270,7 @@ public:
     }
     /// Takes what `run` gave, or a sync that was submitted.
     void end(lane which) {
-        request_upkeep();
+        upkeep_.request();
         if (which == lane::disk) end_disk();
         else if (which == lane::check) end_check();
         else if (which != lane::machine) snapshots_.end(which);
@@ -450,7 +451,7 @@ private:
         if (!is_open()) return;
         if (pump_.bad()) return conductor_.stop_for_failure();
         if (!is_routine() || quorums::lease_holder<quorum>) admin_.settle();
-        if (conductor_.stop_if_handed_over() || !pump_.raft()) return request_upkeep();
+        if (conductor_.stop_if_handed_over() || !pump_.raft()) return upkeep_.request();
         auto const applied = is_hosted<Policies> ? machine_.applied() : snapshots_.applied();
         auto const* const reads = waiters_.reads_if_any();
         batch_figures figures{applied, budget().count(), budget().bytes(),
@@ -466,26 +467,21 @@ private:
         says_.show(*pump_.raft(), figures);
         if (is_routine()) return;
         conductor_.note_waiting();
-        if (upkeep_at_ != 0 && upkeep_deadline() != instant::max()) request_upkeep();
+        if (upkeep_.is_postponed() && upkeep_deadline() != instant::max()) upkeep_.request();
     }
 
     // ---- upkeep (rule: routine-batches-skip-upkeep)
 
-    /// Whether this batch has so far only appended, replicated, synced and applied commands. It
-    /// then leaves out the *upkeep*: snapshots, space, the membership and operators' calls. With
-    /// thousands of replicas, each part that a batch looks at costs cache misses.
-    bool is_routine() const { return is_hosted<Policies> && is_routine_ && !pump_.has_upkeep(); }
-    void request_upkeep() {
-        upkeep_at_ = 0;
-        is_routine_ = false;
+    bool is_routine() const {
+        return is_hosted<Policies> && upkeep_.is_routine() && !pump_.has_upkeep();
     }
     std::uint64_t handled_bytes() const {
         return disk_.appended_bytes() + machine_.applied_bytes();
     }
     void plan_upkeep() {
-        if (!is_routine() || upkeep_at_ <= handled_bytes() || machine_.is_at_point() ||
+        if (!is_routine() || upkeep_.is_due(handled_bytes()) || machine_.is_at_point() ||
             waiters_.is_disk_full())
-            request_upkeep();
+            upkeep_.request();
         assert(!is_routine() || (idle_bytes() != 0 && upkeep_deadline() == instant::max()));
     }
     void settle_snapshots() {
@@ -493,14 +489,13 @@ private:
         keep_log_bounded();
         if (snapshots_.settle()) waiters_.tell_watchers(*pump_.raft());
         decline_if_unfit();
-        if (auto const room = machine_.is_busy() ? 0 : idle_bytes())
-            upkeep_at_ = handled_bytes() + room;
+        if (!machine_.is_busy()) upkeep_.postpone(handled_bytes(), idle_bytes());
     }
     template <class Engine>
     void start_snapshot_jobs(Engine& engine) {
         for (auto const which : {lane::save, lane::fetch, lane::send, lane::lend}) {
             if (!snapshots_.begin(which)) continue;
-            request_upkeep();
+            upkeep_.request();
             engine.start_job(which);
         }
     }
@@ -508,10 +503,7 @@ private:
     std::uint64_t idle_bytes() {
         if constexpr (is_hosted<Policies> && log_stores::bounded_log<store_type>) {
             if (!conductor_.runs() || !pump_.works() || waiters_.is_disk_full()) return 0;
-            auto const& raft = *pump_.raft();
-            if (!raft.leader() || raft.is_removed() || raft.waits_for_lease() ||
-                machine_.applied() < std::max(raft.office_began(), raft.configuration_id().index))
-                return 0;
+            if (!upkeep_schedule::is_steady(*pump_.raft(), machine_.applied())) return 0;
             constexpr std::uint64_t mebibyte = 1U << 20U;  // the unit of `expect_snapshot`
             return std::min({snapshots_.idle_bytes(), disk_.store().quota().bytes_until_near(),
                              mebibyte - snapshots_.bytes_needed() % mebibyte});
@@ -561,7 +553,7 @@ private:
         end_turn();
         // A lazy follower applies as it begins to rest, and then gets no batch for a long time.
         if constexpr (can_rest<Policies>)
-            if (is_idle() && upkeep_at_ <= handled_bytes()) return true;
+            if (is_idle() && upkeep_.is_due(handled_bytes())) return true;
         return !pump_.bad() && machine_.has_more(*pump_.raft());
     }
     /// A node that stops waits only so long for a deferred `apply`: the thread that would finish it
@@ -841,8 +833,7 @@ private:
     disk_scheduler tasks_;
     term settled_in_;
     instant abandons_turn_at_ = instant::max();
-    std::uint64_t upkeep_at_ = 0;  ///< upkeep is due when `handled_bytes()` reaches this
-    bool is_routine_ = false;
+    upkeep_schedule upkeep_;
     bool is_suspended_ = false;  ///< the turn waits for a deferred `apply`, and has no job
 };
 
