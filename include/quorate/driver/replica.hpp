@@ -17,6 +17,7 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/conductor.hpp>
 #include <quorate/driver/context_link.hpp>
+#include <quorate/driver/deferred_turn.hpp>
 #include <quorate/driver/disk_scheduler.hpp>
 #include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/inbox.hpp>
@@ -144,7 +145,7 @@ public:
 
         // 7. Operators' calls, the status, and the end of the node if it has come.
         finish();
-        if (is_suspended_) resume_turn(engine);
+        if (deferred_.is_suspended()) resume_turn(engine);
 
         // 8. The disk again: the machine may need entries that must be read first.
         bool const has_used_disk = use_disk(engine);
@@ -203,7 +204,7 @@ public:
     bool is_over() const { return conductor_.is_over(); }
     /// When `on_timer` is due; instant::max() if never.
     instant deadline() const {
-        if (!is_open()) return is_suspended_ ? abandons_turn_at_ : instant::max();
+        if (!is_open()) return deferred_.deadline();
         if (conductor_.is_asking()) return conductor_.deadline();
         if (!pump_.raft()) return says_.opening_due(pump_.now());
         return std::min({pump_.deadline(tasks_.blocks_log()), waiters_.deadline(), check_deadline(),
@@ -274,7 +275,7 @@ public:
         if (which == lane::disk) end_disk();
         else if (which == lane::check) end_check();
         else if (which != lane::machine) snapshots_.end(which);
-        else if (machine_.is_suspended()) is_suspended_ = true;
+        else if (machine_.is_suspended()) deferred_.suspend();
         else end_turn();
         if (which == lane::save) conductor_.on_save_job();
         if (which == lane::save || which == lane::check) note_damage();
@@ -556,17 +557,12 @@ private:
             if (is_idle() && upkeep_.is_due(handled_bytes())) return true;
         return !pump_.bad() && machine_.has_more(*pump_.raft());
     }
-    /// A node that stops waits only so long for a deferred `apply`: the thread that would finish it
-    /// may be waiting for the stop.
     template <class Engine>
     void resume_turn(Engine& engine) {
-        if (!is_open())
-            abandons_turn_at_ =
-                std::min(abandons_turn_at_, pump_.now() + options_.core.election_timeout);
-        bool const is_finished = machine_.pending_apply()->is_finished();
-        is_suspended_ = !is_finished && pump_.now() < abandons_turn_at_;
-        if (is_finished) engine.start_job(lane::machine);
-        else if (!is_suspended_) end_turn();
+        if (!is_open()) deferred_.limit(pump_.now() + options_.core.election_timeout);
+        auto const next = deferred_.poll(machine_.pending_apply()->is_finished(), pump_.now());
+        if (next == deferred_turn::action::resume) engine.start_job(lane::machine);
+        else if (next == deferred_turn::action::abandon) end_turn();
         else if (machine_.take_overdue(pump_.now() - stall_time()))
             says_.warn(
                 "the state machine's apply has not called its turn_done, so this node applies "
@@ -832,9 +828,8 @@ private:
     status_waiters status_waiters_;
     disk_scheduler tasks_;
     term settled_in_;
-    instant abandons_turn_at_ = instant::max();
+    deferred_turn deferred_;
     upkeep_schedule upkeep_;
-    bool is_suspended_ = false;  ///< the turn waits for a deferred `apply`, and has no job
 };
 
 }  // namespace quorate::inline v1::driver
