@@ -9,8 +9,10 @@
 #include <optional>
 #include <quorate/certificate_status.hpp>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/log_store.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/node/status.hpp>
@@ -233,6 +235,23 @@ public:
         bool const is_news = own.warning != board_.now().certificate.warning;
         board_.set(&node_status::certificate, own);
         if (is_news) notice(own.warning.empty() ? "this node has a new certificate" : own.warning);
+    }
+    bool is_damaged() const { return board_.now().damage.has_value(); }
+    /// The state machine has begun to report this damage, or has stopped if `text` is empty.
+    [[gnu::cold]] void show_damage(std::string text) {
+        notice(text.empty() ? "the state machine reports no damage any more"
+                            : "the state machine's storage is damaged: " + text +
+                                  "; check the disk, and see doc/repair.md");
+        core::on_demand<std::string> shown;
+        if (!text.empty()) shown.get_or_make(std::move(text));
+        board_.set(&node_status::damage, std::move(shown));
+    }
+    /// Reports how the store's last sync was written, unless it used the page cache.
+    void report_direct_write([[maybe_unused]] auto const& store) {
+        if constexpr (events::heard_by<Observer, events::direct_write_ended> &&
+                      requires { store.last_sync_path(); })
+            if (auto const path = store.last_sync_path(); path != log_stores::sync_path::cache)
+                tell(events::direct_write_ended{path == log_stores::sync_path::refused});
     }
     template <class Quorum>
     void show(membership::configuration<Quorum> const& c, log_id id) {

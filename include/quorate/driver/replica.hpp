@@ -410,7 +410,7 @@ private:
     void decline_if_unfit() {
         if (!is_open() || !pump_.works()) return;
         pump_.decline_office(says_.board().now().certificate.is_expired || stuck_.is_stuck() ||
-                             is_damaged() || snapshots_.cannot_save());
+                             says_.is_damaged() || snapshots_.cannot_save());
     }
 
     // ---- the steps of a batch
@@ -595,45 +595,33 @@ private:
 
     // ---- damage to the machine's storage (rule: damaged-copies-are-replaced)
 
-    bool is_damaged() const { return says_.board().now().damage.has_value(); }
     /// If the machine is not free, the job that uses it ends with another call.
     void note_damage() {
         if (machine_.hosted().reports_damage() && is_open() && machine_.is_free())
-            if (auto text = damage_of(machine_.hosted()); text.empty() == is_damaged())
+            if (auto text = damage_of(machine_.hosted()); text.empty() == says_.is_damaged())
                 show_damage(std::move(text));
     }
     [[gnu::cold]] void show_damage(std::string text) {
-        says_.notice(text.empty() ? "the state machine reports no damage any more"
-                                  : "the state machine's storage is damaged: " + text +
-                                        "; check the disk, and see doc/repair.md");
-        core::on_demand<std::string> shown;
-        if (!text.empty()) shown.get_or_make(std::move(text));
-        says_.board().set(&node_status::damage, std::move(shown));
-        network_.set_damaged(is_damaged());
+        says_.show_damage(std::move(text));
+        network_.set_damaged(says_.is_damaged());
         decline_if_unfit();
-    }
-    /// The replicas of a host share its rate equally.
-    std::uint64_t check_rate() const {
-        auto rate = options_.check_bytes_per_second;
-        if constexpr (is_hosted<Policies>)
-            rate /= std::max<std::uint64_t>(Policies::replica_count(options_), 1);
-        return std::max<std::uint64_t>(rate, 1);
     }
     bool may_check() const {
         return machine_.hosted().checks_storage() && options_.check_bytes_per_second != 0 &&
                conductor_.runs() && pump_.works() && machine_.is_free() &&
-               !machine_.is_checking() && !is_damaged();
+               !machine_.is_checking() && !says_.is_damaged();
     }
     bool begin_check() {
         if (!may_check()) return false;
-        if (!check_) check_.get_or_make(pump_.now(), check_rate(), pump_.raft()->self().store.low);
+        if (!check_)
+            check_.get_or_make(pump_.now(), storage_check_rate<Policies>(options_),
+                               pump_.raft()->self().store.low);
         machine_.set_checking(check_->due_at() <= pump_.now());
         return machine_.is_checking();
     }
     void end_check() {
         machine_.set_checking(false);
-        if (auto const bad = check_->end(pump_.now(), check_rate()))
-            says_.notice(bad.text + "; retrying in an hour");
+        says_.notice_if_any(check_->end(pump_.now(), storage_check_rate<Policies>(options_)));
     }
     instant check_deadline() const {
         return check_ && may_check() ? check_->due_at() : instant::max();
@@ -721,7 +709,7 @@ private:
             conductor_.tell("the resource shortage is over, and the log works again");
         if constexpr (events::heard_by<observer_type, events::disk_used>)
             says_.tell(events::disk_used{to_string(a.what), options_.clock.now() - a.since});
-        if (a.what == disk_call::sync && !a.bad) report_direct_write(disk_.store());
+        if (a.what == disk_call::sync && !a.bad) says_.report_direct_write(disk_.store());
         if (a.bound) conductor_.on_bound();
         switch (a.what) {
             case disk_call::open: return conductor_.on_opened(std::move(a));
@@ -749,12 +737,6 @@ private:
             return waiters_.on_read(a.read.watcher, std::move(a.runs), *pump_.raft());
         if (auto bad = machine_.on_read(a.read.first, std::move(a.runs)))
             pump_.fail(std::move(bad));
-    }
-    void report_direct_write(auto const& store) {
-        if constexpr (events::heard_by<observer_type, events::direct_write_ended> &&
-                      requires { store.last_sync_path(); })
-            if (auto const path = store.last_sync_path(); path != log_stores::sync_path::cache)
-                says_.tell(events::direct_write_ended{path == log_stores::sync_path::refused});
     }
 
     /// The record goes to the disk before the first command does (rule: types-checked-at-open).

@@ -7,6 +7,7 @@
 #include <cassert>
 #include <chrono>
 #include <cstdint>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/time.hpp>
@@ -26,6 +27,15 @@ inline std::string damage_of(hosted_machine& machine) {
     return bad ? bad.text : text;
 }
 
+/// The bytes per second that one node may check. The replicas of a host share its rate equally.
+template <class Policies, class Options>
+std::uint64_t storage_check_rate(Options const& options) {
+    auto rate = options.check_bytes_per_second;
+    if constexpr (is_hosted<Policies>)
+        rate /= std::max<std::uint64_t>(Policies::replica_count(options), 1);
+    return std::max<std::uint64_t>(rate, 1);
+}
+
 /// Paces the calls of a `self_checking_machine`. Only `run` is called outside the node's strand.
 /// A rate is in bytes per second, and must be positive.
 class storage_check {
@@ -41,10 +51,11 @@ public:
         failed_ = call_machine([] { return "checked its storage"; },
                                [&] { bytes_ = machine.check_storage(); });
     }
-    /// Schedules the next call, and returns what the last one threw.
-    failure end(instant now, std::uint64_t rate) {
+    /// Schedules the next call, and returns a notice if the last one threw.
+    std::string end(instant now, std::uint64_t rate) {
         due_at_ = now + (bytes_ == 0 ? pause : time_for(std::max(bytes_, call_bytes_min), rate));
-        return std::exchange(failed_, {});
+        auto const error = std::exchange(failed_, {});
+        return error ? error.text + "; retrying in an hour" : std::string{};
     }
 
 private:
