@@ -8,6 +8,7 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/message.hpp>
+#include <quorate/node/status.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
@@ -35,7 +36,16 @@ public:
         return reply && reply->number == reply_number;
     }
 
-    bool is_due(instant now, node_id leader) const { return due_ <= now || leader != leader_; }
+    /// Looks for missing links once per `interval` and after each change of the leader, and passes
+    /// them to the leader and to the status.
+    template <class Raft, class Network, class Board>
+    void poll(instant now, duration interval, Raft const& raft, Network& network, Board& board) {
+        if (now < due_ && raft.leader().id == leader_) return;
+        auto missing = network.missing_links(raft);
+        send(missing, now + interval, raft, network);
+        if (missing != board.now().missing_links)
+            board.set(&node_status::missing_links, std::move(missing));
+    }
     /// Reports the links that this node lacks now. The next report is due at `next`.
     template <class Raft, class Network>
     [[gnu::cold]] void send(std::vector<node_id> const& missing, instant next, Raft const& raft,

@@ -438,15 +438,10 @@ private:
             machine_.checker().poll(pump_.now(), *pump_.raft(), network_, says_);
     }
     void report_links() {
-        if constexpr (!can_rest<Policies>) {
-            if (!is_open() || !pump_.works()) return;
-            auto const& raft = *pump_.raft();
-            auto& reports = network_.reported_links();
-            if (!reports.is_due(pump_.now(), raft.leader().id)) return;
-            auto missing = network_.missing_links(raft);
-            reports.send(missing, pump_.now() + options_.core.heartbeat_interval, raft, network_);
-            says_.board().set(&node_status::missing_links, std::move(missing));
-        }
+        if constexpr (!can_rest<Policies>)
+            if (is_open() && pump_.works())
+                network_.reported_links().poll(pump_.now(), options_.core.heartbeat_interval,
+                                               *pump_.raft(), network_, says_.board());
     }
     void finish() {
         if (!is_open()) return;
