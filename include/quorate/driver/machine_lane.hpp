@@ -189,9 +189,11 @@ public:
         cursor_.restart_at(at);
         time_.on_loaded(at);
         past_ = past;
-        if (turn_) turn_->is_reset_next = false;
+        if (turn_) {
+            turn_->is_reset_next = false;
+            turn_->entries = {};
+        }
         point_ = never;
-        runs_.reset();
         read_.reset();
         awaits_state_ = traits().loads_in_place;
         tell_level();
@@ -208,14 +210,15 @@ public:
         if (is_at_point()) return false;
         if (!reads && due(raft) <= applied() && (!turn_ || turn_->last <= applied())) return false;
         if (!turn_) make_turn();
-        if (runs_.get_or_make().empty()) {
+        if (turn_->entries.empty()) {
             fetch(raft, has_callers);
-            turn_->last =
-                runs_->empty() ? cursor_.applied() : std::min(runs_->back().last(), due(raft));
+            turn_->last = turn_->entries.empty()
+                              ? cursor_.applied()
+                              : std::min(turn_->entries.back().last(), due(raft));
         }
         if (reads) reads->take_ready(turn_->last, turn_->reads);
-        if (runs_->empty() && turn_->reads.empty()) return false;
-        turn_->runs = {runs_->data(), runs_->size()};
+        if (turn_->entries.empty() && turn_->reads.empty()) return false;
+        turn_->runs = {turn_->entries.data(), turn_->entries.size()};
         turn_->since = now;
         turn_->until = now + turn_length_;
         turn_->applied = cursor_.applied();
@@ -267,7 +270,7 @@ public:
         cursor_.advance(turn_->applied, shares_log<Policies> ? 0 : turn_->bytes);
         turn_->bytes = 0;
         if (!turn_->bad) time_.end_turn(turn_->applied);
-        if (turn_->applied == turn_->last) runs_->clear();
+        if (turn_->applied == turn_->last) turn_->entries.clear();
         was_cut_ = false;
         is_overdue_ = false;
         if (!turn_->reads.empty()) end_reads(*reads);
@@ -299,8 +302,9 @@ public:
         if (busy_) return;
         hosted_.release_memory();
         cursor_.release_memory();
-        if (runs_ && runs_->empty()) runs_.reset();
-        if (!runs_ && turn_ && !turn_->pending) turn_.reset();
+        if (!turn_ || !turn_->entries.empty()) return;
+        if (turn_->pending) turn_->entries = {};
+        else turn_.reset();
     }
     /// The execution context is gone, and no turn is under way: destroys all handlers uncalled.
     void drop() {
@@ -314,6 +318,10 @@ private:
     static constexpr std::uint32_t entries_max =
         store_type::blocking ? turn_size::entries_max : turn_size::entries_min;
     static constexpr std::uint64_t bytes_max = 1U << 20U;
+
+    struct turn_with_entries : machine_turn {
+        entry_runs entries{};  ///< owns what `runs` refers to
+    };
 
     static hosted_machine in_role(hosted_machine machine, bool is_witness) {
         if (is_witness) machine.make_witness();
@@ -363,7 +371,7 @@ private:
         // the applied entry would never finish.
         if (due(raft) <= cursor_.applied()) return;
         if (read_) {
-            *runs_ = still_in_log(*read_, raft, raft.last_index());
+            turn_->entries = still_in_log(*read_, raft, raft.last_index());
             return read_.reset();
         }
         if (asked_for_) return;
@@ -371,7 +379,7 @@ private:
         auto count = entries_max;
         if (store_type::blocking && has_callers && !traits().prefers_large_turns)
             count = disk_.turns().entries(due(raft) - cursor_.applied());
-        if (disk_.store().load(first, count, bytes_max, *runs_) != 0) return;
+        if (disk_.store().load(first, count, bytes_max, turn_->entries) != 0) return;
         asked_for_ = true;
         disk_.want({std::nullopt, first, entries_max, bytes_max});
     }
@@ -387,10 +395,9 @@ private:
     duration turn_length_;
     log_past past_;
     seen_index seen_;
-    core::on_demand<machine_turn> turn_;
+    core::on_demand<turn_with_entries> turn_;
     std::uint64_t spacing_ = std::uint64_t{1} << 26U;
-    std::uint64_t point_ = never;       ///< machine_turn::save_at
-    core::on_demand<entry_runs> runs_;  ///< that the turn is about
+    std::uint64_t point_ = never;  ///< machine_turn::save_at
     std::uint64_t applied_bytes_ = 0;
     bool busy_ = false;
     bool rests_ = false;
