@@ -170,7 +170,8 @@ public:
     /// A message of the protocol: neither a forwarded write nor a chunk of a snapshot.
     void on_parcel(parcel const& p) {
         if (!works()) return;
-        auto& received = received_.get_or_make();
+        core::received_entries<quorum> none;
+        auto& received = p.entries.empty() ? none : received_.get_or_make();
         if (auto const* a = std::get_if<messages::append>(&p.message.body)) {
             failure fatal;
             if (!describe_entries<rules_of<Policies>>(*a, p.message.term, p.entries, received,
