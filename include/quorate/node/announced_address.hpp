@@ -33,6 +33,11 @@ inline failure validate(char const* what, std::string_view address) {
                 "most 255 bytes of printable ASCII"};
 }
 
+/// The first of a member's peer addresses, which are separated by commas.
+inline std::string_view first_address(std::string_view list) {
+    return list.substr(0, list.find(','));
+}
+
 /// `announced` as a client can dial it: a missing or wildcard host is replaced by the host of
 /// `peer_address`, where peers dial that node. Empty if the result is no address.
 inline std::string complete(std::string_view announced, std::string_view peer_address) {
@@ -40,7 +45,7 @@ inline std::string complete(std::string_view announced, std::string_view peer_ad
     auto const colon = announced.rfind(':');
     auto const host = announced.substr(0, colon);
     if (!host.empty() && host != "0.0.0.0" && host != "[::]") return std::string{announced};
-    auto const first = peer_address.substr(0, peer_address.find(','));
+    auto const first = first_address(peer_address);
     std::string whole{first.substr(0, first.rfind(':'))};
     if (whole.empty()) return {};
     whole.append(announced.substr(colon));

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_ADMIN_VISIBLE_ADDRESSES_HPP
 
 #include <quorate/hosting/status.hpp>
+#include <quorate/node/announced_address.hpp>
 #include <quorate/service/admin/cluster_view.hpp>
 #include <quorate/service/port/exposure.hpp>
 #include <quorate/service/text/addresses.hpp>
@@ -19,7 +20,7 @@ void hide_unreachable_addresses(Peer& peer, std::string const& own_address, bool
     auto const host_of = [](std::string const& address) {
         return address.substr(0, address.rfind(':'));
     };
-    auto const newest = peer.address.substr(0, peer.address.find(','));  // a link may have several
+    std::string const newest{announcements::first_address(peer.address)};
     bool const is_here = is_loopback(newest) || host_of(newest) == host_of(own_address);
     for (auto* const address : {&peer.client_address, &peer.admin_address})
         if (!is_dialable(*address) || (is_loopback(*address) && !(is_local_client && is_here)))
