@@ -83,6 +83,8 @@ void on_offer(state<Rules>& s, message const& m, messages::snapshot_offer const&
     auto const commit = s.known_commit();
     if (auto const t = s.log.term_at(commit); t && contradicts(terms, {*t, commit}))
         return out.stop({contradiction::kind::committed_entry, m.from, commit});
+    // The last installation is answered once it is durable (rule: receiving-is-progress).
+    if (stable_index(s) < s.log.base().index) return;
     fetch_offered(s, m, offer.snapshot, out);
     if (s.incoming->what == offer.snapshot) s.incoming->terms = terms;
     say_progress(s, m, out);
