@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/divide_up.hpp>
 #include <string>
 
 // Hides macros of other libraries from this header.
@@ -42,7 +43,7 @@ struct disk_facts {
 
 /// Rounds up, so that freeing this much is enough.
 inline std::string missing_text(std::uint64_t bytes) {
-    return codecs::concat({"lacks ", (bytes + (1U << 20U) - 1) >> 20U, " MiB of disk space"});
+    return codecs::concat({"lacks ", codecs::divide_up(bytes, 1U << 20U), " MiB of disk space"});
 }
 
 }  // namespace quorate::inline v1::cataloging

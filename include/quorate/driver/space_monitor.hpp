@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/divide_up.hpp>
 #include <quorate/driver/calls/compaction_need.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -31,7 +32,7 @@ enum class copy_kind : std::uint8_t {
 
 [[gnu::cold]] inline failure lack_of_space(std::uint64_t missing_bytes) {
     return {errc::store_full,
-            codecs::concat({"the disk lacks ", ((missing_bytes - 1) >> 20U) + 1,
+            codecs::concat({"the disk lacks ", codecs::divide_up(missing_bytes, 1U << 20U),
                             " MiB for a copy of the state; free space or enlarge the disk"})};
 }
 

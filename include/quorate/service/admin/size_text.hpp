@@ -4,17 +4,17 @@
 #define QUORATE_SERVICE_ADMIN_SIZE_TEXT_HPP
 
 #include <cstdint>
+#include <quorate/codecs/divide_up.hpp>
 #include <string>
 
 namespace quorate::inline v1::service {
 
 /// Rounds up to whole KiB, or to whole MiB, GiB or TiB from ten of them.
 inline std::string size_text(std::uint64_t bytes) {
-    auto const scaled = [](std::uint64_t n) { return n / 1024 + (n % 1024 == 0 ? 0 : 1); };
-    auto count = scaled(bytes);
+    auto count = codecs::divide_up(bytes, 1024);
     for (auto const* const unit : {" KiB", " MiB", " GiB"}) {
         if (count < 10240) return std::to_string(count) + unit;
-        count = scaled(count);
+        count = codecs::divide_up(count, 1024);
     }
     return std::to_string(count) + " TiB";
 }
