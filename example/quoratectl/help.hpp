@@ -4,7 +4,6 @@
 #define QUORATE_EXAMPLE_QUORATECTL_HELP_HPP
 
 #include <algorithm>
-#include <cstddef>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/text/nearest_name.hpp>
 #include <string>
@@ -34,28 +33,12 @@ inline constexpr std::string_view exit_codes_text =
     "certificate file); 3 (the outcome is unknown: check 'members', or query the state, before you "
     "try again).";
 
-/// Breaks a paragraph at blanks into lines of at most 100 columns.
-inline std::string wrapped(std::string_view text) {
-    constexpr std::size_t columns = 100;
-    std::string out;
-    while (!text.empty()) {
-        auto const line = text.size() <= columns ? text : text.substr(0, text.rfind(' ', columns));
-        out.append(line).push_back('\n');
-        text.remove_prefix(std::min(line.size() + 1, text.size()));
-    }
-    return out;
-}
-
 /// What the command does, and the right that it needs, as one paragraph.
 inline std::string description_of(command_row const& c) {
     auto text = concat({c.summary, ". ", c.details, c.details.empty() ? "" : " "});
     text.front() = service::upper(text.front());
     return text + (c.right.empty() ? "It needs no server."
                                    : concat({"It needs the right '", c.right, "'."}));
-}
-
-inline std::string usage_of(service::flag const& f) {
-    return concat({f.name, f.value.empty() ? "" : " ", f.value});
 }
 
 /// The flags below this heading; only those of `rows`, unless that is empty.
@@ -65,7 +48,7 @@ inline std::string flags_help(service::flag_table const& flags, std::string_view
     for (auto const& f : flags.rows())
         if (f.group == heading &&
             (rows.empty() || (f.name != "--version" && is_flag_of(rows, f.name))))
-            out += service::help_paragraph(usage_of(f), f.help);
+            out += service::flag_paragraph(f);
     return out;
 }
 
@@ -80,7 +63,8 @@ inline std::string general_help(service::flag_table const& flags) {
         }
     }
     return concat({out, flags_help(flags, options_heading),
-                   service::help_paragraph("--help", "this text"), "\n", wrapped(exit_codes_text)});
+                   service::help_paragraph("--help", "this text"), "\n",
+                   service::wrap_words(exit_codes_text)});
 }
 
 inline std::string command_help(service::flag_table const& flags, command_rows const& rows) {
@@ -89,20 +73,22 @@ inline std::string command_help(service::flag_table const& flags, command_rows c
     topic_row const* noted = nullptr;
     for (auto const* const c : rows) {
         bool const is_for_hosts = c->run_by == runner_kind::hosts;
-        out += concat({out.empty() ? "" : "\n",
-                       wrapped(concat({is_for_hosts ? "Usage for hosts of many groups" : "Usage",
-                                       ": quoratectl ", c->usage()})),
-                       "Example: quoratectl ", c->example, "\n\n", wrapped(description_of(*c))});
+        out += concat(
+            {out.empty() ? "" : "\n",
+             service::wrap_words(concat({is_for_hosts ? "Usage for hosts of many groups" : "Usage",
+                                         ": quoratectl ", c->usage()})),
+             "Example: quoratectl ", c->example, "\n\n", service::wrap_words(description_of(*c))});
         auto const* const t =
             std::ranges::find(topics, is_for_hosts ? topic::hosts : c->under, &topic_row::id);
         if (t != noted && !t->note.empty() && !c->arguments.empty())
-            out += concat({"\n", wrapped(t->note)});
+            out += concat({"\n", service::wrap_words(t->note)});
         noted = t;
         needs_server = needs_server || !c->right.empty();
     }
     if (!needs_server) return out;
     return concat({out, flags_help(flags, connection_heading),
-                   flags_help(flags, options_heading, rows), "\n", wrapped(exit_codes_text)});
+                   flags_help(flags, options_heading, rows), "\n",
+                   service::wrap_words(exit_codes_text)});
 }
 
 inline std::string unknown_command(std::string_view typed) {

@@ -27,12 +27,13 @@ inline std::string version_line(std::string_view program) {
     return codecs::concat({program, " ", QUORATE_VERSION_STRING, "\n"});
 }
 
-/// `head`, and `text` in a column beside it, in lines of at most 100 columns.
-[[gnu::cold]] inline std::string help_paragraph(std::string_view head, std::string_view text) {
-    constexpr std::size_t indent = 24;
+/// Appends the words of `text` to the line `head`, in lines of at most 100 columns. They start at
+/// column `indent`, below `head` if it leaves them no room.
+[[gnu::cold]] inline std::string wrap_words(std::string_view text, std::string_view head = {},
+                                            std::size_t indent = 0) {
     constexpr std::size_t columns = 100;
-    auto out = codecs::concat({"  ", head});
-    auto column = out.size() + 2 > indent ? columns : out.size();
+    std::string out{head};
+    auto column = !head.empty() && head.size() + 2 > indent ? columns : head.size();
     while (!(text = trimmed(text)).empty()) {
         auto const word = text.substr(0, text.find_first_of(" \t\r\n"));
         text.remove_prefix(word.size());
@@ -40,12 +41,21 @@ inline std::string version_line(std::string_view program) {
             out += '\n';
             column = 0;
         }
-        auto const blanks = column < indent ? indent - column : 1;
+        auto const blanks = column <= indent ? indent - column : 1;
         out.append(blanks, ' ').append(word);
         column += blanks + word.size();
     }
     out += '\n';
     return out;
+}
+
+/// `head`, and `text` in a column beside it, in lines of at most 100 columns.
+[[gnu::cold]] inline std::string help_paragraph(std::string_view head, std::string_view text) {
+    return wrap_words(text, codecs::concat({"  ", head}), 24);
+}
+/// The paragraph of one flag in the help.
+[[gnu::cold]] inline std::string flag_paragraph(flag const& f) {
+    return help_paragraph(trimmed(codecs::concat({f.name, " ", f.value})), f.help);
 }
 
 struct flag_row : flag {
@@ -161,7 +171,7 @@ public:
                 if (f.group != heading) continue;
                 if (std::exchange(needs_heading, false))
                     out += codecs::concat({out.empty() ? "" : "\n", heading, ":\n"});
-                out += help_paragraph(trimmed(codecs::concat({f.name, " ", f.value})), f.help);
+                out += flag_paragraph(f);
             }
         }
         return out + help_paragraph("--help", "this text");
