@@ -80,9 +80,7 @@ inline analysis::result<advice_request> read_advice_request(std::vector<std::str
             r.survive_nodes = static_cast<std::size_t>(count);
         else if (survives && is(2, "ZONES", "ZONE"))
             r.survive_zones = static_cast<std::size_t>(count);
-        else
-            return analysis::bad_input("invalid arguments at " + service::in_quotes(word(0)) +
-                                       "; usage: " + std::string{advise_words});
+        else return analysis::bad_input("invalid arguments at " + service::in_quotes(word(0)));
         i += 3;
     }
     return r;

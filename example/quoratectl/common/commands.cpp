@@ -27,17 +27,14 @@ namespace {
 
 using enum exit_code;
 
-/// The parsers end an error with the usage of kv_ctl. quoratectl shows that of its own help.
-ending wrong_usage(std::string error, server_link const& link) {
-    constexpr std::string_view marker = "; usage: ";
-    if (auto at = error.rfind(marker);
-        at != std::string::npos && link.texts.program == "quoratectl") {
-        at += marker.size();
-        auto const verb = error.substr(at, error.find(' ', at) - at);
-        if (auto const rows = find_commands({&verb, 1}); !rows.empty())
-            error.replace(at, std::string::npos, usage_for_nodes(rows));
-    }
-    return fail(wrong_arguments, std::move(error));
+/// `syntax` is the usage that kv_ctl shows, or empty. quoratectl shows that of its own help.
+ending wrong_usage(std::string const& problem, std::string_view syntax, server_link const& link) {
+    if (syntax.empty()) return fail(wrong_arguments, problem);
+    std::string const verb{syntax.substr(0, syntax.find(' '))};
+    auto const rows =
+        link.texts.program == "quoratectl" ? find_commands({&verb, 1}) : command_rows{};
+    return fail(wrong_arguments, problem + "; usage: " +
+                                     (rows.empty() ? std::string{syntax} : usage_for_nodes(rows)));
 }
 
 /// Shows the members as the leader sees them. Without a leader any server is asked, because an
@@ -70,7 +67,7 @@ ending show_autopilot(servers& all) {
 ending advise(options const& o, servers& all) {
     auto const request = read_advice_request(o.words);
     if (auto const* bad = std::get_if<analysis::error>(&request))
-        return wrong_usage(bad->text, all.link());
+        return wrong_usage(bad->text, advise_words, all.link());
     std::vector<seen_server> seen;
     auto const remember = [&](std::vector<seen_server> const& now) {
         seen = now;
@@ -82,7 +79,7 @@ ending advise(options const& o, servers& all) {
         return fail(refused, "a membership change is in progress: try again when it is complete");
     auto const zoned = with_stored_zones(std::get<advice_request>(request), *a.members);
     if (auto const* bad = std::get_if<analysis::error>(&zoned))
-        return wrong_usage(bad->text, all.link());
+        return fail(wrong_arguments, bad->text);
     std::vector<seen_member> members;
     for (auto const& m : a.members->members) {
         members.push_back({m.id, m.priority, {}, quorate::is_witness(m.store)});
@@ -169,8 +166,8 @@ ending run_command(options const& o, server_link const& link) {
                                    : fail(wrong_arguments, "top takes no arguments");
     service::cluster_parser parser{o.words, link.texts.hints};
     auto const parsed = parser.parse();
-    if (auto const* error = std::get_if<std::string>(&parsed)) {
-        auto e = wrong_usage(*error, link);
+    if (std::holds_alternative<std::string>(parsed)) {
+        auto e = wrong_usage(parser.problem(), parser.usage(), link);
         if (parser.met_unknown_command()) e.error += "; --help lists them";
         return e;
     }

@@ -76,8 +76,12 @@ public:
         if (ok() && at_ != words_.size())
             fail(in_quotes(words_[at_]) + " is an unexpected argument");
         if (ok()) return r;
-        return error_;
+        return usage_.empty() ? error_ : error_ + "; usage: " + usage_;
     }
+    /// The error of `parse` without the usage.
+    std::string const& problem() const { return error_; }
+    /// The syntax of the command that `parse` has read last; empty if it has recognized no command.
+    std::string const& usage() const { return usage_; }
     /// Whether the error of `parse` is that it does not know the command.
     bool met_unknown_command() const { return is_unknown_; }
 
@@ -222,8 +226,7 @@ private:
     }
     bool ok() const { return error_.empty(); }
     void fail(std::string const& what) {
-        if (!ok()) return;
-        error_ = what + (usage_.empty() ? "" : "; usage: " + usage_);
+        if (ok()) error_ = what;
     }
 
     std::span<std::string const> words_;

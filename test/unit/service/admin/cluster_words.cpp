@@ -157,4 +157,13 @@ BOOST_AUTO_TEST_CASE(the_commands_of_the_autopilot_are_read_and_written_alike) {
     BOOST_TEST(bad({"add", "4", "h:1", "learner", "spare"}).starts_with("'spare' is an unexp"));
 }
 
+BOOST_AUTO_TEST_CASE(the_problem_and_the_usage_are_available_separately) {
+    std::vector<std::string> const words{"plan", "remove"};
+    quorate::service::admin_hints const hints{};
+    quorate::service::cluster_parser parser{words, hints};
+    BOOST_TEST(std::get<std::string>(parser.parse()) == "an id is missing; usage: REMOVE id");
+    BOOST_TEST(parser.problem() == "an id is missing");
+    BOOST_TEST(parser.usage() == "REMOVE id");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
