@@ -235,7 +235,7 @@ private:
         if (r.head.count(server_field) != 0 &&
             r.head.field(server_field) != std::to_string(context_.id.value))
             return respond(misdirected_response(context_.id));
-        auto const route = context_.routes.match(r.head);
+        auto const route = r.match.with_path(r.head.path);
         BOOST_ASSERT(route.row);  // `judge` has admitted the request
         // Operators can still watch a port that drains.
         if (drain_->is_draining() && (route.set->drain || r.head.method == "POST"))

@@ -13,6 +13,7 @@
 #include <quorate/service/admin/message_json.hpp>
 #include <quorate/service/http/guard.hpp>
 #include <quorate/service/http/message.hpp>
+#include <quorate/service/http/route_match.hpp>
 #include <quorate/service/port/right.hpp>
 #include <span>
 #include <string>
@@ -75,17 +76,6 @@ struct route_row {
     bool takes_range = false;
 
     bool is_post() const { return method == route_method::post; }
-};
-
-struct route_set;
-
-/// Refers to the port's routes, and to the path of the request.
-struct route_match {
-    route_set const* set = nullptr;
-    route_row const* row = nullptr;  ///< null if the path is no route
-    group_id group{};                ///< none unless the path is below /v1/groups/ID/
-    std::string_view name{};         ///< what "{name}" has matched
-    bool has_bad_group = false;      ///< no number follows /v1/groups/
 };
 
 /// The functions are optional. They get `object`, and run on the port's strand.
@@ -181,12 +171,10 @@ struct route_list {
     http_verdict judge(http_head const& head, http_client const& client,
                        http_policy const& policy) const {
         auto const found = match(head);
-        if (found.set && found.set->judge)
-            return found.set->judge(found.set->object.get(), found, head, client, policy);
-        auto verdict =
-            check_request(head, found.row ? found.row->needs : right::read, client, policy);
-        if (found.row) verdict.body_bytes_max = found.row->body_bytes_max;
-        if (!verdict.answer) verdict.answer = refuse(found, head);
+        auto verdict = found.set && found.set->judge
+                           ? found.set->judge(found.set->object.get(), found, head, client, policy)
+                           : judge_for_operator(found, head, client, policy);
+        verdict.match = found;
         return verdict;
     }
 
@@ -200,6 +188,14 @@ struct route_list {
     }
 
 private:
+    http_verdict judge_for_operator(route_match const& found, http_head const& head,
+                                    http_client const& client, http_policy const& policy) const {
+        auto verdict =
+            check_request(head, found.row ? found.row->needs : right::read, client, policy);
+        if (found.row) verdict.body_bytes_max = found.row->body_bytes_max;
+        if (!verdict.answer) verdict.answer = refuse(found, head);
+        return verdict;
+    }
     [[gnu::cold]] std::optional<http_response> refuse(route_match const& found,
                                                       http_head const& head) const {
         if (found.has_bad_group) return rejection(400, bad_group_id(head.path));

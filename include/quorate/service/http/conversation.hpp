@@ -36,6 +36,7 @@ struct http_verdict {
     std::string fields{};  ///< header fields for any response to this request, each with "\r\n"
     bool closes = false;   ///< the connection ends after the response
     std::optional<std::size_t> route{};  ///< for `port_meter::answered`
+    route_match match{};                 ///< see `http_request`
 };
 
 struct unlimited_memory {
@@ -208,6 +209,7 @@ private:
         }
         request_.caller = std::move(verdict.caller);
         request_.may = verdict.may;
+        request_.match = verdict.match;
         phase_ = phase::body;
         if (head.is_chunked) chunks_.emplace(bytes_max, limits_.head_bytes_max);
         else body_.expect(static_cast<std::size_t>(head.content_length));
@@ -240,7 +242,7 @@ private:
     http_request complete(std::string body) {
         phase_ = phase::answer;
         request_.head.content_length = body.size();
-        return {request_.head, request_.caller, std::move(body), request_.may};
+        return {request_.head, request_.caller, std::move(body), request_.may, request_.match};
     }
 
     /// After a request for an upgrade, a client or a proxy may send another protocol. But common

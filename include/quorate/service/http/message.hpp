@@ -10,6 +10,7 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/service/http/route_match.hpp>
 #include <quorate/service/json/error_names.hpp>
 #include <quorate/service/json/writer.hpp>
 #include <quorate/service/port/right.hpp>
@@ -55,6 +56,8 @@ struct http_request {
     std::string caller;  ///< its name in the access file; empty if there is no such file
     std::string body;
     right may = right::none;  ///< of the caller
+    /// From the verdict. Its name refers to the head that was judged, not to the copy above.
+    route_match match{};
 };
 
 /// Calls its argument, at once or later, with the next piece of a body; with nothing on an error.

@@ -249,4 +249,12 @@ BOOST_AUTO_TEST_CASE(a_metrics_port_has_only_metrics_and_probes) {
     for (auto const* path : post_paths) BOOST_TEST(status("POST", path) == 405U, path);
 }
 
+BOOST_AUTO_TEST_CASE(the_verdict_has_the_route_of_its_request) {
+    port p{false};
+    BOOST_REQUIRE(p.ask("GET", "/v1/groups/7/status") == 0U);
+    BOOST_REQUIRE(p.verdict.match.row);
+    BOOST_TEST(p.verdict.match.row->path == "status");
+    BOOST_TEST(p.verdict.match.group.value == 7U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -333,4 +333,17 @@ BOOST_AUTO_TEST_CASE(a_body_of_several_blocks_arrives_whole_in_any_pieces) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(each_request_carries_the_match_of_its_verdict) {
+    http_conversation c{{}};
+    auto const judge = [](http_head const& head) {
+        return http_verdict{.match = {.name = std::string_view{head.path}.substr(3)}};
+    };
+    c.receive(get("/a/first") + get("/a/other"));
+    auto const first = c.advance(judge).value();
+    auto const match = first.match.with_path(first.head.path);
+    c.respond(text_response(200, ""));
+    BOOST_TEST(c.advance(judge).value().match.name == "other");
+    BOOST_TEST(match.name == "first");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
