@@ -234,7 +234,7 @@ private:
         std::string_view rest = input_;
         auto const refusal = chunks_->read(rest, reserve);
         input_.erase(0, input_.size() - rest.size());
-        input_.shrink_to_fit();
+        if (input_.capacity() > limits_.head_bytes_max) input_.shrink_to_fit();
         if (refusal) write(*refusal, false);
         if (refusal || !chunks_->is_complete()) return std::nullopt;
         return complete(std::exchange(chunks_, std::nullopt)->take());
