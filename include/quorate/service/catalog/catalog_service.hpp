@@ -3,10 +3,13 @@
 #ifndef QUORATE_SERVICE_CATALOG_CATALOG_SERVICE_HPP
 #define QUORATE_SERVICE_CATALOG_CATALOG_SERVICE_HPP
 
+#include <algorithm>
 #include <boost/asio/steady_timer.hpp>
+#include <boost/assert.hpp>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <iterator>
 #include <map>
 #include <memory>
 #include <quorate/cataloging/request.hpp>
@@ -48,7 +51,7 @@ constexpr route_row catalog_post(cataloging::verb what, std::string_view path, s
     return row;
 }
 
-/// In the order of `cataloging::verb`.
+/// One row for each `cataloging::verb`.
 inline constexpr route_row catalog_route_table[] = {
     catalog_get(cataloging::verb::status, "/v1/catalog", "catalog", right::read,
                 "What the catalog's leader last told this host. `from=leader` asks the leader now.",
@@ -93,7 +96,10 @@ inline constexpr route_row catalog_route_table[] = {
 };
 
 inline route_row const& route_of(cataloging::verb what) {
-    return catalog_route_table[static_cast<std::size_t>(what)];
+    auto const* const row =
+        std::ranges::find(catalog_route_table, static_cast<std::uint8_t>(what), &route_row::verb);
+    BOOST_ASSERT(row != std::end(catalog_route_table));
+    return *row;
 }
 
 /// Executes the requests of one port that concern the catalog. It runs on the port's strand.

@@ -76,8 +76,12 @@ inline machine_route machine_route_of(route_match const& found, machine_operatio
 
 /// Why this machine lacks a row of `machine_routes`.
 inline failure why_machine_lacks(route_row const& row, machine_operations const& machine) {
-    if (!machine.has_sessions && row.path.starts_with("sessions")) return lack_of_sessions();
-    return !machine.has_time && row.path == "time" ? lack_of_time() : failure{};
+    using enum machine_route::kind;
+    machine_route::kind const is{row.verb};
+    bool const needs_sessions =
+        is == open_session || is == close_session || is == set_session_limit;
+    if (needs_sessions && !machine.has_sessions) return lack_of_sessions();
+    return is == machine_route::kind::time && !machine.has_time ? lack_of_time() : failure{};
 }
 
 /// What the header fields and the query string of a request say.
