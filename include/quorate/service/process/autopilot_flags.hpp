@@ -12,6 +12,7 @@
 #include <quorate/service/process/flag_headings.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/process/port_flags.hpp>
 #include <quorate/service/text/words.hpp>
 #include <string>
 #include <utility>
@@ -59,8 +60,10 @@ struct placement_help {
     t.add("--autopilot", "", help.autopilot, assign_to(o.autopilot, true));
     t.group(flag_headings::placement);
     t.add("--zone", "NAME", help.zone, read_zone);
-    t.add("--stable-after", "TIME", help.stable_after, duration_into(o.stable_after, 100, hour));
-    t.add("--dead-after", "TIME", help.dead_after, duration_into(o.dead_after, 100, year));
+    t.add("--stable-after", "TIME", help.stable_after, duration_into(o.stable_after, 100, hour))
+        .completed = completed_time(o.stable_after);
+    t.add("--dead-after", "TIME", help.dead_after, duration_into(o.dead_after, 100, year))
+        .completed = completed_time(o.dead_after);
     t.add("--remove-after", "TIME", help.remove_after, duration_into(o.remove_after, 0, year));
 }
 

@@ -140,11 +140,12 @@ inline void make_start_mode(flag_row& row) {
 
 [[gnu::cold]] inline void add_peer_flags(flag_table& t, process_options& o, char const* help) {
     t.group(flag_headings::basics);
-    t.add("--peer", "ADDR", help, text_into(o.peer));
+    t.add("--peer", "ADDR", help, text_into(o.peer)).completed = completed_text(o.peer);
     t.group(flag_headings::addresses);
     t.add("--advertise", "ADDR",
           "the address that other nodes connect to, if it differs from --peer (doc/autopilot.md)",
-          text_into(o.advertise));
+          text_into(o.advertise))
+        .completed = completed_text(o.advertise);
     t.add(
         "--peers", "LIST",
         "new addresses of members that have moved: 2=10.0.0.2:7479,3=... The node tries them in "
@@ -157,10 +158,12 @@ inline void make_start_mode(flag_row& row) {
 [[gnu::cold]] inline void add_client_flags(flag_table& t, process_options& o,
                                            program_names const& names) {
     t.group(flag_headings::basics);
-    t.add("--client", "ADDR",
-          codecs::concat({"the address to listen on for ", names.clients, "; default ", o.client}),
-          text_into(o.client))
-        .choice = "--client";
+    auto& client = t.add(
+        "--client", "ADDR",
+        codecs::concat({"the address to listen on for ", names.clients, "; default ", o.client}),
+        text_into(o.client));
+    client.choice = "--client";
+    client.completed = completed_text(o.client);
     t.group(flag_headings::addresses);
     t.add("--advertise-client", "ADDR",
           "the client address that this node advertises, if it differs from --client",
@@ -267,7 +270,8 @@ inline constexpr char const* port_tls_help =
                         [&o](std::uint64_t mib) {
                             o.has_disk_reserve = true;
                             o.disk_reserve = static_cast<std::uint32_t>(mib);
-                        }});
+                        }})
+        .completed = completed_mib(o.disk_reserve);
     t.add("--no-direct-writes", "",
           "writes the log through the page cache, and syncs it on a separate thread",
           assign_to(o.direct_writes, false));
@@ -291,9 +295,11 @@ inline constexpr char const* port_tls_help =
     t.group(flag_headings::timing);
     t.add("--heartbeat", "TIME",
           "the interval between the leader's heartbeats; default: a tenth of --election-timeout",
-          duration_into(o.heartbeat, 0, process_number_max));
+          duration_into(o.heartbeat, 0, process_number_max))
+        .completed = completed_time(o.heartbeat);
     t.add("--election-wait", "TIME", wait_help,
-          duration_into(o.election_wait, 0, process_number_max));
+          duration_into(o.election_wait, 0, process_number_max))
+        .completed = completed_time(o.election_wait);
     add_stop_flags(t, o.stop);
 }
 

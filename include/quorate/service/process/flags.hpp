@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <functional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/service/process/flag.hpp>
 #include <quorate/service/text/nearest_name.hpp>
@@ -66,6 +67,8 @@ struct flag_row : flag {
     std::string_view combines_with{};
     std::string usual{};        ///< the default, if it is a constant
     bool is_directory = false;  ///< its reader is `directory_into`
+    /// Optional, in place of `usual`. Returns the value once the options are complete.
+    std::function<std::string()> completed{};
 };
 
 /// The flags of a program, in the order of its help.

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/service/http/options.hpp>
 #include <quorate/service/machine/limits.hpp>
@@ -28,6 +29,13 @@ namespace quorate::inline v1::service {
     t.add(name, value, codecs::concat({help, "; default ", usual}), std::move(read)).usual = usual;
 }
 
+/// The text of a duration, or of a number of milliseconds, as a flag accepts it.
+template <class Time>
+std::string time_setting(Time time) {
+    auto const ms = static_cast<std::uint64_t>(std::chrono::milliseconds{time}.count());
+    return amount_text(ms * 1'000'000, dimension::nanoseconds);
+}
+
 // These add a flag whose help ends with the present value of `out` as the default.
 
 template <class Number>
@@ -47,10 +55,22 @@ template <class Number>
 template <class Time>
 [[gnu::cold]] void add_time_flag(flag_table& t, char const* name, char const* help, Time& out,
                                  std::uint64_t least, std::uint64_t most = INT32_MAX) {
-    std::chrono::nanoseconds const usual = std::chrono::milliseconds{out};
-    add_with_default(t, name, "TIME", help,
-                     amount_text(static_cast<std::uint64_t>(usual.count()), dimension::nanoseconds),
+    add_with_default(t, name, "TIME", help, time_setting(out),
                      service::duration_into(out, least, most));
+}
+
+// These return a `flag_row::completed` that refers to their argument.
+
+inline std::function<std::string()> completed_text(std::string const& text) {
+    return [&text] { return text; };
+}
+inline std::function<std::string()> completed_mib(std::uint32_t const& mib) {
+    return [&mib] { return codecs::concat({mib, "M"}); };
+}
+/// A time of 0 is not shown.
+template <class Time>
+std::function<std::string()> completed_time(Time const& time) {
+    return [&time] { return time == Time{} ? "" : service::time_setting(time); };
 }
 
 /// The limits that every HTTP port has.

@@ -91,20 +91,10 @@ inline std::string service_version_line(std::string_view program, std::string_vi
 }
 
 /// Adds the limits, addresses and times that were not given to the report of `--check-config`.
-[[gnu::cold]] inline void note_defaults(server_settings& s, process_options const& o) {
-    for (auto const& f : s.flags().rows()) s.note_default(f.name, f.usual);
-    s.note_default("--peer", o.peer);
-    s.note_default("--advertise", o.advertise);
-    if (!s.is_given("--listen")) s.note_default("--client", o.client);
-    s.note_default("--snapshot-log", codecs::concat({o.snapshot_log, "M"}));
-    s.note_default("--disk-reserve", codecs::concat({o.disk_reserve, "M"}));
-    for (auto const& [name, ms] : {std::pair{"--stable-after", o.stable_after.count()},
-                                   {"--dead-after", o.dead_after.count()},
-                                   {"--heartbeat", o.heartbeat},
-                                   {"--election-wait", o.election_wait}})
-        if (ms != 0)
-            s.note_default(name, amount_text(static_cast<std::uint64_t>(ms) * 1'000'000,
-                                             dimension::nanoseconds));
+[[gnu::cold]] inline void note_defaults(server_settings& s) {
+    for (auto const& f : s.flags().rows())
+        if (f.name != "--client" || !s.is_given("--listen"))  // two names of one setting
+            s.note_default(f.name, f.completed ? f.completed() : f.usual);
 }
 
 /// Why the program must not use `--dir`. A server that only joined would still count as an empty
@@ -134,7 +124,7 @@ inline std::string service_version_line(std::string_view program, std::string_vi
     if (!s->wants_check) return "";
     error = s->with_sources(program.check());
     if (auto bad = check_directory(o)) s->warnings.push_back(std::move(bad.text));
-    note_defaults(*s, o);
+    note_defaults(*s);
     output = s->report() + "# The settings are valid.\n";
     return error;
 }

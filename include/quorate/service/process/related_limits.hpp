@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/process/port_flags.hpp>
 #include <quorate/service/process/server_settings.hpp>
 #include <string>
 #include <string_view>
@@ -85,27 +86,27 @@ template <class Size>
                            ", although the flags allow more"});
 }
 
+/// The flags of these limits, each with its value in `usual`. Their readers must not be called.
+[[gnu::cold]] inline flag_table limit_values(server_limits limits) {
+    flag_table t;
+    add_request_flags(t, limits);
+    add_connection_flags(t, limits);
+    return t;
+}
+
 /// The warning for limits that flags have changed and a program's `configure` has then replaced;
 /// empty if there are none.
 [[gnu::cold]] inline std::string replaced_limits(server_limits const& given,
                                                  server_limits const& used) {
-    server_limits const usual;
-    std::string names;
-    auto const compare = [&](char const* name, auto limit) {
-        if (given.*limit != usual.*limit && given.*limit != used.*limit)
-            names.append(" ").append(name);
-    };
-    compare("--max-body", &server_limits::body_bytes_max);
-    compare("--max-command", &server_limits::command_bytes_max);
-    compare("--max-json-tokens", &server_limits::json_tokens_max);
-    compare("--max-json-memory", &server_limits::json_value_bytes_max);
-    compare("--max-client-memory", &server_limits::memory_bytes_max);
-    compare("--max-watches", &server_limits::watches_max);
-    compare("--max-headers", &server_limits::head_bytes_max);
-    compare("--max-new-connections", &server_limits::new_connections_max);
-    compare("--request-timeout", &server_limits::request_time);
-    compare("--header-timeout", &server_limits::head_time);
-    compare("--idle-timeout", &server_limits::idle_time);
+    auto const defaults = limit_values({});
+    auto const before = limit_values(given);
+    auto const after = limit_values(used);
+    std::string sizes;
+    std::string times;
+    for (auto const& f : before.rows())
+        if (f.usual != defaults.find(f.name)->usual && f.usual != after.find(f.name)->usual)
+            (f.value == "TIME" ? times : sizes).append(" ").append(f.name);
+    auto const names = sizes + times;
     return names.empty() ? "" : "this program uses its own values in place of" + names;
 }
 

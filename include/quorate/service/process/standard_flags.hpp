@@ -83,7 +83,8 @@ namespace quorate::inline v1::service {
         "is larger. The entries that the previous snapshot covers are then removed. A number "
         "without a unit counts MiB; default ";
     t.add("--snapshot-log", "SIZE", codecs::concat({help, o.snapshot_log}),
-          size_into(o.snapshot_log, 0, process_number_max, 1U << 20U));
+          size_into(o.snapshot_log, 0, process_number_max, 1U << 20U))
+        .completed = completed_mib(o.snapshot_log);
     add_size_flag(
         t, "--snapshot-rate",
         "the bytes per second at which this node sends snapshots, to all members together",

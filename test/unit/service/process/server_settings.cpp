@@ -310,6 +310,19 @@ BOOST_AUTO_TEST_CASE(a_size_raises_the_limits_that_it_needs_or_warns) {
     BOOST_TEST(service::replaced_limits({}, {.body_bytes_max = 5}) == "");
     BOOST_TEST(service::replaced_limits({.body_bytes_max = 6}, {.body_bytes_max = 5})
                    .ends_with(" --max-body"));
+    quorate::server_limits const several{.request_time = std::chrono::seconds{1},
+                                         .head_bytes_max = 2000};
+    BOOST_TEST(service::replaced_limits(several, {.request_time = std::chrono::milliseconds::max()})
+                   .ends_with(" of --max-headers --request-timeout"));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_flag_shows_its_value_in_the_completed_options, sources) {
+    BOOST_REQUIRE(read("peer = 127.0.0.1:7001\nelection-timeout = 2s\n") == "");
+    auto const shown = [&](char const* name) { return s->flags().find(name)->completed(); };
+    BOOST_TEST(shown("--peer") == "127.0.0.1:7001");
+    BOOST_TEST(shown("--heartbeat") == "200ms");
+    BOOST_TEST(shown("--disk-reserve") == "256M");
+    BOOST_TEST(shown("--dead-after") == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()
