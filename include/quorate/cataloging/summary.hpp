@@ -38,8 +38,9 @@ struct summary {
                          .has_margins = true};
         add_hosts(s);
         add_notes(s);
-        std::tie(s.phase, s.text) = phase_of(s, obstacle);
-        s.needs_operator = s.phase == catalog_phase::waiting && !obstacle && is_stuck(s);
+        bool const stuck = !obstacle && is_stuck(s);
+        std::tie(s.phase, s.text) = phase_of(s, obstacle, stuck);
+        s.needs_operator = s.phase == catalog_phase::waiting && stuck;
         return s;
     }
 
@@ -159,8 +160,8 @@ private:
             if (group != s.group && !add(s.troubles, group, work.trouble_of(group).text)) break;
     }
 
-    std::pair<catalog_phase, std::string> phase_of(catalog_status const& s,
-                                                   failure const& obstacle) const {
+    std::pair<catalog_phase, std::string> phase_of(catalog_status const& s, failure const& obstacle,
+                                                   bool stuck) const {
         using enum catalog_phase;
         if (!all.known.set.is_surveyed)
             return {surveying, obstacle ? obstacle.text
@@ -178,7 +179,7 @@ private:
             return {working, codecs::concat({"creating ", s.groups.creating, ", destroying ",
                                              s.groups.destroying, " and moving ", s.groups.moving,
                                              " groups"})};
-        if (auto text = what_is_awaited(s); !text.empty()) return {waiting, std::move(text)};
+        if (auto text = what_is_awaited(s, stuck); !text.empty()) return {waiting, std::move(text)};
         return {settled, "all groups have their replicas, and are spread over the hosts"};
     }
     bool is_low(catalog_host const& h) const {
@@ -218,15 +219,15 @@ private:
                                        piloting::time_text(all.options.stable_after)});
         return {};
     }
-    std::string what_is_awaited(catalog_status const& s) const {
+    std::string what_is_awaited(catalog_status const& s, bool stuck) const {
         if (auto text = awaited_host(s); !text.empty()) return text;
         if (!s.troubles.empty()) return to_text(s.troubles.front());
         for (auto const& h : s.hosts)
             if (is_low(h))
-                return codecs::concat(
-                    {"host ", h.id.value, " ", missing_text(all.host(h.id).disk.missing()),
-                     is_stuck(s) ? ", and no other host can take its replicas" : "",
-                     "; free space, enlarge its disk, or add a host"});
+                return codecs::concat({"host ", h.id.value, " ",
+                                       missing_text(all.host(h.id).disk.missing()),
+                                       stuck ? ", and no other host can take its replicas" : "",
+                                       "; free space, enlarge its disk, or add a host"});
         if (work.room().has_blocked()) return "waiting until the hosts have measured their disks";
         if (auto const unwell = s.groups.degraded + s.groups.leaderless; unwell != 0)
             return codecs::concat({"waiting for the replicas of ", unwell, " groups"});
