@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <quorate/cataloging/locate.hpp>
 #include <quorate/cataloging/messages.hpp>
 #include <set>
 #include <utility>
@@ -88,7 +89,7 @@ private:
     }
     static std::optional<reply> take(entry& e, reply r) {
         auto const what = e.asked.what;
-        if (what == verb::locate) return take_location(e, r);
+        if (what == verb::locate) return take_location(e, locate_reply::from(r));
         if (r.error.code == errc::leader_not_ready) {
             e.refusal = std::move(r.error);
             return std::nullopt;
@@ -102,10 +103,11 @@ private:
         return std::nullopt;
     }
     /// A replica that knows no leader may be outdated, so it is only the last resort.
-    static std::optional<reply> take_location(entry& e, reply const& r) {
+    static std::optional<reply> take_location(entry& e, locate_reply const& r) {
+        auto const asked = locate_request::from(e.asked);
         bool const knows_leader =
-            r.host && r.changed != 0 && (e.asked.force || r.backup == e.asked.bytes);
-        if (knows_leader || (r.host && e.asked.hosts.empty())) e.found = r.host;
+            r.host && r.knows_leader && (asked.accepts_unchecked || r.checked_uuid == asked.uuid);
+        if (knows_leader || (r.host && !asked.own_host)) e.found = r.host;
         if (!knows_leader && !e.unanswered.empty()) return std::nullopt;
         return reply{.host = e.found};
     }

@@ -31,10 +31,7 @@ enum class verb : std::uint8_t {
     // The host that is asked carries out the others itself.
     adopt,    ///< `members` are further hosts to survey, and `hosts` are gone
     rebuild,  ///< the same, perhaps with a backup
-    /// Finds another host with a replica of the first of `groups`. If `hosts` has this host, it
-    /// finds only a member that knows a leader of the same group as this host's replica.
-    /// Without `force`, that member must have checked the group's UUID.
-    locate,
+    locate,   ///< see `locate_request` and `locate_reply`
 };
 inline bool is_known(verb v) { return v <= verb::locate; }
 
@@ -46,7 +43,7 @@ struct request {
     std::vector<first_member> members{};
     std::vector<node_id> hosts{};
     host_state state = host_state::active;
-    std::vector<std::byte> bytes{};  ///< the encoded quorum system, the backup, or a UUID to locate
+    std::vector<std::byte> bytes{};  ///< the encoded quorum system, or the backup
     bool force = false;
     bool plan = false;   ///< only check the request, and count what it would change
     bool waits = false;  ///< `create` and `destroy` complete only when no group remains
@@ -58,7 +55,7 @@ struct reply {
     std::uint64_t remaining = 0;  ///< for `progress`
     failure obstacle{};           ///< likewise: why one of them cannot go on now
     std::vector<group_set::range> groups{};
-    std::vector<std::byte> backup{};  ///< for `locate`: the UUID that the host has checked
+    std::vector<std::byte> backup{};
     catalog_status status{};
     node_id host{};  ///< for `locate`; none if no host that responds has the group
 };

@@ -18,6 +18,7 @@
 #include <quorate/cataloging/controller.hpp>
 #include <quorate/cataloging/foreign_hosts.hpp>
 #include <quorate/cataloging/founder.hpp>
+#include <quorate/cataloging/locate.hpp>
 #include <quorate/cataloging/member.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/hosting/catalog_hooks.hpp>
@@ -289,18 +290,15 @@ private:
             if (controller_) controller_->on_call(from, std::move(c), out_);
             return;
         }
-        group_id const group{c.what.groups.empty() ? 0 : c.what.groups.front().first};
-        auto const node = replicas_.of(group).host().board.find(group);
+        auto const asked = locate_request::from(c.what);
+        auto const node = replicas_.of(asked.group).host().board.find(asked.group);
         auto const s = node ? node->status() : node_status{};
         bool const is_wanted =
-            c.what.bytes.empty() || (c.what.bytes == encode_value(s.cluster) && s.leader != from);
+            asked.uuid.empty() || (asked.uuid == encode_value(s.cluster) && s.leader != from);
         bool const serves = is_wanted && s.state == run_state::running && !s.witness &&
                             !s.removed && !s.members.empty();
-        reply located;  // with designated initializers, g++ 12 warns at -O3
-        located.changed = s.leader && !s.joining ? 1U : 0U;
-        located.backup = c.what.bytes;
-        located.host = serves ? self() : node_id{};
-        out_.messages.emplace_back(from, answer{c.id, verb::locate, std::move(located)});
+        locate_reply const located{serves ? self() : node_id{}, s.leader && !s.joining, asked.uuid};
+        out_.messages.emplace_back(from, answer{c.id, verb::locate, located.to_reply()});
     }
     void on(node_id from, answer& a) {
         auto const id = a.id;
@@ -636,7 +634,8 @@ private:
             if (auto bad = begin_founding(id, r)) finish(id, {std::move(bad)});
             return;
         }
-        if (r.what == verb::locate && !r.hosts.empty()) return locate_copy(id, std::move(r));
+        if (r.what == verb::locate && locate_request::from(r).own_host)
+            return locate_copy(id, locate_request::from(r));
         if (!member_->has_catalog() || member_->bound().has_yielded())
             return finish(id, {{errc::no_configuration, status().text}});
         if (r.what == verb::locate)
@@ -646,20 +645,20 @@ private:
     }
     /// Needs no catalog. Release d70280c1 ignores the UUID, so only the replica's members are
     /// asked, and none for a suspended copy (rule: drop-spares-members).
-    void locate_copy(std::uint64_t id, request r) {
-        auto const own = member_->describe({r.groups.front().first});
+    void locate_copy(std::uint64_t id, locate_request r) {
+        auto const own = member_->describe(r.group);
         auto const linked = linked_servers();
         std::set<node_id> members;
         for (auto const& s : own.seats)
             if (own.state != replica_state::suspended && linked.contains(s.who.id))
                 members.insert(s.who.id);
-        r.bytes = encode_value(own.cluster);
+        r.uuid = encode_value(own.cluster);
         // Such a host may also still take this replica for the leader. That is harmless only if
         // a leader cannot commit without another server.
-        r.force = own.quorum.empty() && !own.has_target &&
-                  std::ranges::none_of(own.seats, &seat::witness) &&
-                  1 < std::ranges::count(own.seats, true, &seat::votes);
-        calls_.add_search(id, std::move(r), std::move(members), now(), out_);
+        r.accepts_unchecked = own.quorum.empty() && !own.has_target &&
+                              std::ranges::none_of(own.seats, &seat::witness) &&
+                              1 < std::ranges::count(own.seats, true, &seat::votes);
+        calls_.add_search(id, r.to_request(), std::move(members), now(), out_);
         run();
     }
     std::set<node_id> linked_servers() const {

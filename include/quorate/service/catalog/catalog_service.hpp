@@ -12,6 +12,7 @@
 #include <iterator>
 #include <map>
 #include <memory>
+#include <quorate/cataloging/locate.hpp>
 #include <quorate/cataloging/request.hpp>
 #include <quorate/observers/catalog_metrics.hpp>
 #include <quorate/service/admin/catalog_port.hpp>
@@ -238,9 +239,7 @@ private:
     }
 
     void find_leader(group_id group, callback<bool> const& done) {
-        submit({.what = verb::locate,
-                .groups = group_set::only(group).ranges(),
-                .hosts = {port_.host.status().id}},
+        submit(cataloging::locate_request{group, port_.host.status().id}.to_request(),
                [done](reply const& found) { done(static_cast<bool>(found.host)); });
     }
 
@@ -255,7 +254,7 @@ private:
             to.target = redirect_target(call.request.head, port_.has_tls || port_.trusts_network);
         auto const address =
             is_for_machine ? &link_status::client_address : &link_status::admin_address;
-        submit({verb::locate, group_set::only(group).ranges()},
+        submit(cataloging::locate_request{group}.to_request(),
                [this, to, address, respond = call.respond,
                 is_local = call.is_local()](reply const& found) mutable {
                    if (found.error)
