@@ -17,7 +17,6 @@
 #include <quorate/certificate_status.hpp>
 #include <quorate/driver/alarm.hpp>
 #include <quorate/driver/context_link.hpp>
-#include <quorate/hosting/disk_watch.hpp>
 #include <quorate/hosting/group_sessions.hpp>
 #include <quorate/hosting/group_timers.hpp>
 #include <quorate/hosting/introduction.hpp>
@@ -27,6 +26,7 @@
 #include <quorate/hosting/link_table.hpp>
 #include <quorate/hosting/link_transport.hpp>
 #include <quorate/hosting/options.hpp>
+#include <quorate/hosting/peer_health.hpp>
 #include <quorate/hosting/snapshot_turns.hpp>
 #include <quorate/hosting/sweep_queue.hpp>
 #include <quorate/hosting/wake_budget.hpp>
@@ -382,10 +382,7 @@ public:
     }
     instant take_retry_time() { return budget_.take_retry_time(settings_.clock.now()); }
     /// For this host itself, each tick of its timer counts as a pulse.
-    timing::contact_clock pulses_of(node_id id) const {
-        auto const found = pulses_.find(id);
-        return found == pulses_.end() ? timing::contact_clock{} : found->second;
-    }
+    timing::contact_clock pulses_of(node_id id) const { return health_.contact_with(id); }
     void set_pending_writes(port& p, std::uint32_t count) {
         backlog_.on_change(std::exchange(p.pending_writes, count), count);
     }
@@ -400,14 +397,14 @@ public:
         return backlog_.admits(p.pending_writes) || is_exempt(p.sessions.group());
     }
     disk_level disk_level_of(port& p, node_id id) {
-        auto const found = full_disks_.find(id);
-        if (found == full_disks_.end() || is_exempt(p.sessions.group())) return disk_level::ample;
+        auto const level = health_.disk_level_of(id);
+        if (level == disk_level::ample || is_exempt(p.sessions.group())) return disk_level::ample;
         p.knows_slow_disk = true;
-        return found->second;
+        return level;
     }
     /// Nodes ask for this. Telling all groups of each slow sync would cost more than the sync.
     bool has_slow_disk(port& p, node_id id) {
-        if (!slow_hosts_.contains(id)) return false;
+        if (!health_.has_slow_disk(id)) return false;
         p.knows_slow_disk = true;
         return true;
     }
@@ -465,6 +462,7 @@ private:
     links(executor_type const& executor, strand_type const& shared, settings s)
         : settings_{std::move(s)},
           home_{executor, shared},
+          health_{settings_.election_timeout},
           table_{settings_.election_timeout},
           context_{table_, settings_.heartbeat_interval, settings_.election_timeout},
           budget_{settings_.wakes_per_second, settings_.awake_groups_max,
@@ -510,7 +508,7 @@ private:
     void on_parcel(parcel&& p) {
         if (p.group == 0 && table_.is_from_duplicate(p.message.from)) return;
         auto const before = table_.version();
-        if (disk_ == disk_health::hung || !table_.on_frame(p.message.from.id)) return;
+        if (health_.is_hung() || !table_.on_frame(p.message.from.id)) return;
         if (before != table_.version()) on_table_changed();
         if (p.group != 0) return route(std::move(p));
         if (auto const* const beat = std::get_if<messages::heartbeat>(&p.message.body))
@@ -523,11 +521,9 @@ private:
 
     void on_pulse(node_id from, messages::heartbeat const& beat) {
         auto const now = settings_.clock.now();
-        pulses_[from].hear(now, settings_.election_timeout);
         distances_.on_pulse(from, beat, now, backlog_.is_large());
         table_.on_pulse(from, from_pulse(beat));
-        set_disk_level(from, from_pulse(beat).level());
-        set_slow_disk(from, (beat.round & slow_disk_bit) != 0);
+        if (health_.on_pulse(from, beat, now)) announce_recovery();
     }
 
     /// A group hears of a lost link before any message. Otherwise a follower would refuse its vote
@@ -702,25 +698,7 @@ private:
         }
     }
 
-    // ---- slow, hung and full disks
-
-    /// While its disk hangs, a host neither sends nor accepts a frame, so its links stay down
-    /// (rule: hung-host-withdraws).
-    void set_disk_health(disk_health health) {
-        if (std::exchange(disk_, health) == health) return;
-        if (health == disk_health::hung) table_.take_all_down();
-        set_slow_disk(self_.id, health != disk_health::good);
-    }
-    void set_slow_disk(node_id id, bool is_slow) {
-        if (is_slow) slow_hosts_.insert(id);
-        else if (slow_hosts_.erase(id) != 0) announce_recovery();
-    }
-    void set_disk_level(node_id id, disk_level level) {
-        auto const before = full_disks_.find(id);
-        if (before != full_disks_.end() && level < before->second) announce_recovery();
-        if (level < disk_level::full) full_disks_.erase(id);
-        else full_disks_[id] = level;
-    }
+    /// Lets the groups that have seen a slow or full disk ask again.
     void announce_recovery() {
         for (group_id const group : groups_where([](port const& p) { return p.knows_slow_disk; })) {
             find(group)->knows_slow_disk = false;
@@ -810,7 +788,7 @@ private:
         backlog_.set_distance(distances_.longest(), settings_.election_timeout);
         backlog_.advance(now, budget_.is_timer_late({}));
         bytes_.advance(now, settings_.heartbeat_interval, distances_);
-        pulses_[self_.id].hear(now, settings_.election_timeout);
+        health_.on_tick(self_.id, now);
         auto const before = table_.version();
         table_.advance(
             std::min(planned - std::exchange(ticked_at_, now), settings_.heartbeat_interval));
@@ -818,13 +796,13 @@ private:
         for (auto const& [id, l] : table_.all()) has_table_changed_ |= l.must_close;
         has_table_changed_ |= before != table_.version();
         sweep_.add_due(table_.now());
-        if (listener_.limits) reached_ = listener_.limits();
-        set_disk_level(self_.id, reached_.level());
+        auto const limits = listener_.limits ? listener_.limits() : reached_limits{};
+        if (health_.set_own_limits(self_.id, limits)) announce_recovery();
         if (pulse_at_ <= now) pulse(now);
         if (listener_.on_tick) listener_.on_tick();
         forget_unused_links();
         table_.report_long_down(reported_after, [this](node_id id, link const& l) {
-            if (!listener_.on_long_down || disk_ == disk_health::hung || !is_used(id)) return false;
+            if (!listener_.on_long_down || health_.is_hung() || !is_used(id)) return false;
             listener_.on_long_down(id, l);
             return true;
         });
@@ -833,15 +811,20 @@ private:
         round_began_ = now;
         end_round();
     }
+    /// While its disk hangs, a host neither sends nor accepts a frame, so its links stay down
+    /// (rule: hung-host-withdraws).
+    void set_disk_health(disk_health disk) {
+        if (disk == disk_health::hung && !health_.is_hung()) table_.take_all_down();
+        if (health_.set_own_disk(self_.id, disk)) announce_recovery();
+    }
     void pulse(instant now) {
         pulse_at_ = now + settings_.heartbeat_interval;
         for (auto const& [id, l] : table_.all())
             if (l.is_dialled) pulse(l.who, now);
     }
     void pulse(member_id to, std::optional<instant> stamp) {
-        if (disk_ == disk_health::hung) return;
-        auto beat = to_pulse(reached_);
-        if (disk_ == disk_health::slow) beat.round |= slow_disk_bit;
+        if (health_.is_hung()) return;
+        auto beat = health_.make_pulse();
         if (stamp) distances_.stamp(to.id, beat, *stamp);
         endpoint_->send({{self_, to, {}, {}, beat}, {}, {}});
     }
@@ -862,9 +845,7 @@ private:
         for (node_id const id : unused) {
             endpoint_->disconnect(id);
             table_.forget(id);
-            slow_hosts_.erase(id);
-            full_disks_.erase(id);
-            pulses_.erase(id);
+            health_.forget(id);
             distances_.forget(id);
             bytes_.forget(id);
             has_table_changed_ = true;
@@ -897,13 +878,8 @@ private:
     cluster_id cluster_;
     std::string address_;
     certificate_status certificate_;
-    reached_limits reached_;  ///< by this host
 
-    disk_health disk_ = disk_health::good;      ///< of this host
-    std::set<node_id> slow_hosts_;              ///< by their last pulses; may include this host
-    std::map<node_id, disk_level> full_disks_;  ///< likewise
-
-    std::map<node_id, timing::contact_clock> pulses_;
+    peer_health health_;
     link_table table_;
     session_context context_;
     wake_budget budget_;
