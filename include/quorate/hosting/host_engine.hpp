@@ -368,10 +368,11 @@ private:
     void show_links() {
         std::vector<link_status> all;
         for (auto const& [id, l] : links_->table().all()) {
-            if (!l.is_up() && links_->is_retired(id)) continue;  // tools would wait for that host
+            // Tools would wait for that host.
+            if (!l.is_up() && links_->catalog().is_retired(id)) continue;
             // Clients and tools would find other groups under the same numbers there.
             auto const a =
-                links_->is_foreign(id) ? announced_addresses{} : for_clients(l.announced);
+                links_->catalog().is_foreign(id) ? announced_addresses{} : for_clients(l.announced);
             all.push_back({id, l.dialled_at, l.is_up(), l.why,
                            announcements::complete(a.client, l.dialled_at),
                            announcements::complete(a.admin, l.dialled_at), a.version,
@@ -381,7 +382,7 @@ private:
         board_.update([&](host_status& s) { s.links.swap(all); });
     }
     void report_down(node_id id, link const& l) {
-        if (links_->is_retired(id)) return;
+        if (links_->catalog().is_retired(id)) return;
         auto const text =
             codecs::concat({"waiting for a connection to host ", id.value, " at ", l.dialled_at,
                             l.why ? ": " : "; check that it is running", l.why.text});

@@ -17,6 +17,7 @@
 #include <quorate/certificate_status.hpp>
 #include <quorate/driver/alarm.hpp>
 #include <quorate/driver/context_link.hpp>
+#include <quorate/hosting/catalog_peers.hpp>
 #include <quorate/hosting/group_sessions.hpp>
 #include <quorate/hosting/group_timers.hpp>
 #include <quorate/hosting/introduction.hpp>
@@ -214,19 +215,15 @@ public:
     /// Keeps links to these hosts, in place of those of the last call, although no group may need
     /// them. Those that are `retired` are expected to stay down.
     void keep(std::map<node_id, std::string> const& hosts, std::set<node_id> const& retired = {}) {
-        if (std::exchange(retired_hosts_, retired) != retired) on_table_changed();
-        kept_hosts_.clear();
-        for (auto const& [id, address] : hosts) {
-            kept_hosts_.insert(id);
+        if (catalog_.set_hosts(hosts, retired)) on_table_changed();
+        for (auto const& [id, address] : hosts)
             if (table_.name(id, address)) on_table_changed();
-        }
     }
     /// These hosts obey another catalog, in place of those of the last call.
     void set_foreign(std::set<node_id> const& hosts) {
-        if (std::exchange(foreign_hosts_, hosts) != hosts) on_table_changed();
+        if (catalog_.set_foreign(hosts)) on_table_changed();
     }
-    bool is_foreign(node_id id) const { return foreign_hosts_.contains(id); }
-    bool is_retired(node_id id) const { return retired_hosts_.contains(id); }
+    catalog_peers const& catalog() const { return catalog_; }
     /// The message may be lost. A host without a catalog ignores it.
     void send_to_host(node_id to, bytes_view message) {
         auto const* const l = table_.find(to);
@@ -246,9 +243,7 @@ public:
             if (auto* const p = find(group); p && p->is_awake) note_activity(*p);
         return all;
     }
-    /// The host's limits do not apply to this group (rule: catalog-passes-limits).
-    void exempt(group_id group) { exempt_ = group; }
-    bool is_exempt(group_id group) const { return group == exempt_; }
+    void exempt(group_id group) { catalog_.set_exempt(group); }
 
     // ---- for transports::shared
 
@@ -326,7 +321,7 @@ public:
     }
     // `link_budget` describes these four.
     std::uint64_t take_room(port const& p, node_id to) {
-        if (is_exempt(p.sessions.group())) return UINT64_MAX;
+        if (is_exempt(p)) return UINT64_MAX;
         auto const room = bytes_.take_room(p.sessions.group(), p.account, to);
         if (room == 0) schedule_round();
         return room;
@@ -394,11 +389,11 @@ public:
         if (is_exposed) ++exposed_groups_;
     }
     bool may_write(port const& p) const {
-        return backlog_.admits(p.pending_writes) || is_exempt(p.sessions.group());
+        return backlog_.admits(p.pending_writes) || is_exempt(p);
     }
     disk_level disk_level_of(port& p, node_id id) {
         auto const level = health_.disk_level_of(id);
-        if (level == disk_level::ample || is_exempt(p.sessions.group())) return disk_level::ample;
+        if (level == disk_level::ample || is_exempt(p)) return disk_level::ample;
         p.knows_slow_disk = true;
         return level;
     }
@@ -490,6 +485,7 @@ private:
         return {errc::address_in_use, codecs::concat({"the host already runs a node of group ",
                                                       group.value, "; choose another number"})};
     }
+    bool is_exempt(port const& p) const { return catalog_.is_exempt(p.sessions.group()); }
     port* find(group_id group) {
         auto const at = ports_.find(group.value);
         return at == ports_.end() ? nullptr : &at->second;
@@ -830,7 +826,7 @@ private:
     }
 
     bool is_used(node_id id) const {
-        return kept_hosts_.contains(id) || std::ranges::any_of(ports_, [id](auto const& p) {
+        return catalog_.is_kept(id) || std::ranges::any_of(ports_, [id](auto const& p) {
                    return p.second.sessions.knows(id);
                });
     }
@@ -896,11 +892,8 @@ private:
     std::deque<queued_event> events_;
     sweep_queue sweep_;
 
-    std::set<node_id> kept_hosts_;
-    std::set<node_id> retired_hosts_;
-    std::set<node_id> foreign_hosts_;
+    catalog_peers catalog_;
     std::vector<group_id> active_;
-    group_id exempt_;
     bool notes_activity_ = false;
 
     std::optional<instant> round_began_;  ///< set while `end_round` is scheduled or runs

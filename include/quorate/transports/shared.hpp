@@ -80,7 +80,7 @@ public:
     void set_awake(bool is_awake) {
         if (port_) links_->set_awake(*port_, is_awake);
     }
-    bool may_wake() { return links_->may_wake() || links_->is_exempt(group_); }
+    bool may_wake() { return links_->may_wake() || links_->catalog().is_exempt(group_); }
     bool may_linger() const { return links_->may_linger(); }
     duration distance_to(node_id id) const { return links_->distance_to(id); }
     bool take_urgent_turn(bool is_stamp) { return links_->take_urgent_turn(is_stamp); }
