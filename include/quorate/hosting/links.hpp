@@ -30,6 +30,7 @@
 #include <quorate/hosting/peer_health.hpp>
 #include <quorate/hosting/snapshot_turns.hpp>
 #include <quorate/hosting/sweep_queue.hpp>
+#include <quorate/hosting/tick_schedule.hpp>
 #include <quorate/hosting/wake_budget.hpp>
 #include <quorate/hosting/write_backlog.hpp>
 #include <quorate/options_of.hpp>
@@ -153,7 +154,7 @@ public:
         listener_ = std::move(listener);
         alarm_.open(settings_.clock, strand());
         group_alarm_.open(settings_.clock, strand());
-        ticked_at_ = pulse_at_ = settings_.clock.now();
+        ticks_.start(settings_.clock.now());
         set_alarm();
         return {};
     }
@@ -342,8 +343,8 @@ public:
     void flush() {
         if (!endpoint_) return;
         auto const now = settings_.clock.now();
-        backlog_.advance(now, budget_.is_timer_late(now - tick_at_));
-        bool const is_pulse_late = pulse_at_ + round_max <= now;
+        backlog_.advance(now, budget_.is_timer_late(ticks_.overdue(now)));
+        bool const is_pulse_late = ticks_.next_pulse() + round_max <= now;
         if (!is_pulse_late && (!round_began_ || now < *round_began_ + round_max)) return;
         if (is_pulse_late) pulse(now);
         if (round_began_) round_began_ = now;
@@ -367,13 +368,13 @@ public:
         else budget_.on_resting();
     }
     bool may_wake() {
-        return budget_.admits_caller(settings_.clock.now() - tick_at_, backlog_.is_full());
+        return budget_.admits_caller(ticks_.overdue(settings_.clock.now()), backlog_.is_full());
     }
     bool may_linger() const { return budget_.admits_lingering(); }
     duration distance_to(node_id id) const { return distances_.to(id); }
     bool take_urgent_turn(bool is_stamp) {
         auto const now = settings_.clock.now();
-        return budget_.take_urgent_turn(now, is_stamp, now - tick_at_);
+        return budget_.take_urgent_turn(now, is_stamp, ticks_.overdue(now));
     }
     instant take_retry_time() { return budget_.take_retry_time(settings_.clock.now()); }
     /// For this host itself, each tick of its timer counts as a pulse.
@@ -457,6 +458,7 @@ private:
     links(executor_type const& executor, strand_type const& shared, settings s)
         : settings_{std::move(s)},
           home_{executor, shared},
+          ticks_{settings_.heartbeat_interval},
           health_{settings_.election_timeout},
           table_{settings_.election_timeout},
           context_{table_, settings_.heartbeat_interval, settings_.election_timeout},
@@ -769,32 +771,28 @@ private:
         }
     }
     void set_alarm() {
-        auto const at =
-            sweep_.empty() ? pulse_at_ : std::min(pulse_at_, ticked_at_ + wake_budget::period);
-        if (tick_at_ <= at) return;
-        // A tick that was never planned for the past must not count as late.
-        tick_at_ = std::max(at, settings_.clock.now());
-        alarm_.set(tick_at_, [self = pointer{this}] { self->tick(); });
+        if (auto const at = ticks_.needed_tick(!sweep_.empty()))
+            alarm_.set(ticks_.schedule(*at, settings_.clock.now()),
+                       [self = pointer{this}] { self->tick(); });
     }
     void tick() {
         alarm_.fired();
         auto const now = settings_.clock.now();
-        auto const planned = std::exchange(tick_at_, instant::max());
-        budget_.on_tick(now - planned);
+        auto const [delay, elapsed] = ticks_.on_tick(now);
+        budget_.on_tick(delay);
         backlog_.set_distance(distances_.longest(), settings_.election_timeout);
         backlog_.advance(now, budget_.is_timer_late({}));
         bytes_.advance(now, settings_.heartbeat_interval, distances_);
         health_.on_tick(self_.id, now);
         auto const before = table_.version();
-        table_.advance(
-            std::min(planned - std::exchange(ticked_at_, now), settings_.heartbeat_interval));
+        table_.advance(elapsed);
         if (listener_.disk) set_disk_health(listener_.disk());
         for (auto const& [id, l] : table_.all()) has_table_changed_ |= l.must_close;
         has_table_changed_ |= before != table_.version();
         sweep_.add_due(table_.now());
         auto const limits = listener_.limits ? listener_.limits() : reached_limits{};
         if (health_.set_own_limits(self_.id, limits)) announce_recovery();
-        if (pulse_at_ <= now) pulse(now);
+        if (ticks_.next_pulse() <= now) pulse(now);
         if (listener_.on_tick) listener_.on_tick();
         forget_unused_links();
         table_.report_long_down(reported_after, [this](node_id id, link const& l) {
@@ -814,7 +812,7 @@ private:
         if (health_.set_own_disk(self_.id, disk)) announce_recovery();
     }
     void pulse(instant now) {
-        pulse_at_ = now + settings_.heartbeat_interval;
+        ticks_.on_pulse_sent(now);
         for (auto const& [id, l] : table_.all())
             if (l.is_dialled) pulse(l.who, now);
     }
@@ -875,6 +873,7 @@ private:
     std::string address_;
     certificate_status certificate_;
 
+    tick_schedule ticks_;
     peer_health health_;
     link_table table_;
     session_context context_;
@@ -897,10 +896,7 @@ private:
     bool notes_activity_ = false;
 
     std::optional<instant> round_began_;  ///< set while `end_round` is scheduled or runs
-    instant tick_at_ = instant::max();    ///< when the alarm is due
-    instant ticked_at_{};
-    instant pulse_at_{};
-    duration checked_at_{};  ///< for unused links, in the time of the table
+    duration checked_at_{};               ///< for unused links, in the time of the table
     std::uint64_t ports_made_ = 0;
     std::uint64_t effects_done_ = 0;
     std::size_t exposed_groups_ = 0;
