@@ -216,6 +216,18 @@ public:
             if (!l.is_up() && l.down_since + patience <= now_ && !l.was_reported)
                 l.was_reported = report(id, std::as_const(l));
     }
+    /// The links to forget: those that have been down since the previous search, and for which
+    /// `is_used(node_id)` is false. It searches only once in ten times `silence_max`.
+    template <class F>
+    std::vector<node_id> find_unused(F is_used) {
+        std::vector<node_id> unused;
+        if (now_ < searched_at_ + 10 * std::min(silence_max_, clocks::timeout_max / 100))
+            return unused;
+        for (auto const& [id, l] : links_)
+            if (!l.is_up() && l.down_since <= searched_at_ && !is_used(id)) unused.push_back(id);
+        searched_at_ = now_;
+        return unused;
+    }
 
 private:
     static constexpr std::size_t addresses_max = 8;
@@ -237,6 +249,7 @@ private:
 
     duration silence_max_;
     duration now_{};
+    duration searched_at_{};  ///< for unused links
     std::uint64_t version_ = 0;
     std::map<node_id, link> links_;
     std::vector<node_id> changed_;

@@ -413,8 +413,6 @@ private:
 
     static constexpr duration round_max = std::chrono::milliseconds{10};
     static constexpr duration reported_after = std::chrono::seconds{5};
-    /// A link that no group uses is forgotten after this many election timeouts without contact.
-    static constexpr int unused_timeouts = 10;
 
     /// The receiver of the host's endpoint.
     struct inbox {
@@ -829,14 +827,8 @@ private:
                });
     }
     void forget_unused_links() {
-        auto const patience =
-            unused_timeouts * std::min(settings_.election_timeout, clocks::timeout_max / 100);
-        if (table_.now() < checked_at_ + patience) return;
-        std::vector<node_id> unused;
-        for (auto const& [id, l] : table_.all())
-            if (!l.is_up() && l.down_since <= checked_at_ && !is_used(id)) unused.push_back(id);
-        checked_at_ = table_.now();
-        for (node_id const id : unused) {
+        for (node_id const id :
+             table_.find_unused([this](node_id each) { return is_used(each); })) {
             endpoint_->disconnect(id);
             table_.forget(id);
             health_.forget(id);
@@ -896,7 +888,6 @@ private:
     bool notes_activity_ = false;
 
     std::optional<instant> round_began_;  ///< set while `end_round` is scheduled or runs
-    duration checked_at_{};               ///< for unused links, in the time of the table
     std::uint64_t ports_made_ = 0;
     std::uint64_t effects_done_ = 0;
     std::size_t exposed_groups_ = 0;

@@ -126,4 +126,22 @@ BOOST_FIXTURE_TEST_CASE(callers_under_ever_new_ids_get_a_bounded_number_of_links
     BOOST_TEST(table.on_peer(calling_host(id)));
 }
 
+BOOST_FIXTURE_TEST_CASE(a_link_is_unused_after_a_whole_period_down_and_without_users, one_link) {
+    auto const unused_after = [&](duration time) {
+        table.advance(time);
+        std::string ids;
+        for (auto const id : table.find_unused([](node_id each) { return each.value == 3; }))
+            ids += std::to_string(id.value);
+        return ids;
+    };
+    table.name({2}, "h2:1");
+    table.name({3}, "h3:1");
+    BOOST_TEST(unused_after(9s) == "");
+    table.name({4}, "h4:1");
+    BOOST_TEST(unused_after(1s) == "2");
+    table.forget({2});
+    BOOST_TEST(unused_after(9s) == "");
+    BOOST_TEST(unused_after(1s) == "4");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
