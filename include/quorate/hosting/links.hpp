@@ -24,6 +24,7 @@
 #include <quorate/hosting/kept_hellos.hpp>
 #include <quorate/hosting/link_budget.hpp>
 #include <quorate/hosting/link_distances.hpp>
+#include <quorate/hosting/link_listener.hpp>
 #include <quorate/hosting/link_table.hpp>
 #include <quorate/hosting/link_transport.hpp>
 #include <quorate/hosting/options.hpp>
@@ -50,36 +51,6 @@
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::hosting {
-
-/// What `links` tells its host, on the strand and never inside a call from a node. Each function
-/// may be empty.
-struct link_listener {
-    /// A hello has arrived for a group without a node. Returns true if the node is about to start:
-    /// the hello is then kept for it, until `links::forget`.
-    std::function<bool(group_id, bool is_invitation)> on_unknown_group;
-    /// Another host has said whether it runs a replica of a group that runs here.
-    std::function<void(group_id, node_id, bool is_present)> on_presence;
-    /// `links::table()` has changed.
-    std::function<void()> on_change;
-    /// A link that a group needs has been down for five seconds. Called once per outage.
-    std::function<void(node_id, link const&)> on_long_down;
-    std::function<void(certificate_status const&)> on_certificate;
-    /// Asked at least once per heartbeat interval, for the pulses.
-    std::function<reached_limits()> limits;
-    /// Asked as often.
-    std::function<disk_health()> disk{};
-    /// An introduction has arrived for a group with a node. The result counts only for a hello.
-    std::function<screening(group_id, node_id from, introduction const&, local_identity const& own)>
-        screen{};
-    /// Whether this host surely has no replica of the group, not even a stopped one.
-    std::function<bool(group_id)> lacks{};
-    /// Another host has called `links::send_to_host`.
-    std::function<void(node_id from, bytes_view)> on_host_message{};
-    /// Called at least once per heartbeat interval.
-    std::function<void()> on_tick{};
-    /// A second process claims the ID of a running host, and is ignored. Called once for its store.
-    std::function<void(peer_identity const&, link const& running)> on_duplicate{};
-};
 
 /// The one transport endpoint of a host, which carries the messages of all its groups. It does the
 /// I/O for `link_table` and each group's `group_sessions`. It also paces the *sweep*: the queue in
