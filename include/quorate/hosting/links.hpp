@@ -7,7 +7,6 @@
 #include <boost/asio/strand.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
-#include <boost/unordered/unordered_map.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -19,7 +18,6 @@
 #include <quorate/driver/context_link.hpp>
 #include <quorate/hosting/catalog_peers.hpp>
 #include <quorate/hosting/group_sessions.hpp>
-#include <quorate/hosting/group_timers.hpp>
 #include <quorate/hosting/introduction.hpp>
 #include <quorate/hosting/kept_hellos.hpp>
 #include <quorate/hosting/link_budget.hpp>
@@ -29,6 +27,7 @@
 #include <quorate/hosting/link_transport.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/peer_health.hpp>
+#include <quorate/hosting/port_table.hpp>
 #include <quorate/hosting/snapshot_turns.hpp>
 #include <quorate/hosting/sweep_queue.hpp>
 #include <quorate/hosting/tick_schedule.hpp>
@@ -79,23 +78,7 @@ public:
         thread_share thread{};
     };
 
-    /// The place of one group's node.
-    struct port {
-        group_sessions sessions;
-        void* receiver;
-        void (*on_parcel)(void*, parcel&&, cluster_id);
-        void (*on_event)(void*, group_event const&, certificate_status const&);
-        std::uint64_t serial;       ///< tells it from earlier ports of its group
-        std::uint64_t version = 0;  ///< of the link table, as of the last `refresh`
-        instant timer_at = instant::max();
-        std::uint32_t pending_writes = 0;
-        link_budget::account account = 0;
-        bool is_awake = false;
-        bool knows_expired = false;
-        bool knows_slow_disk = false;  ///< and must be told when a disk recovers
-        bool is_exposed = false;
-        bool is_active = false;  ///< it is in `active_`
-    };
+    using port = group_port;
 
     /// The object lives until `release`, or until the execution context is destroyed.
     static pointer make(executor_type const& executor, strand_type const& strand, settings s) {
@@ -135,8 +118,8 @@ public:
         if (!endpoint_) return;
         endpoint_->flush();
         table_.take_all_down();
-        for (group_id const group : groups_where([](port const&) { return true; }))
-            refresh(*find(group));
+        for (group_id const group : ports_.groups_where([](port const&) { return true; }))
+            refresh(*ports_.find(group));
         deliver_events();
         expire_timers(instant::max());  // the nodes use their own timers from now on
         end_io();
@@ -167,7 +150,7 @@ public:
     /// Asks that host about its replica; the answer goes to `link_listener::screen`. While the link
     /// is down, this only dials `address`. Precondition: the group's replica has no cluster.
     void probe(group_id group, node_id id, std::string const& address) {
-        auto* const p = find(group);
+        auto* const p = ports_.find(group);
         if (!p) return;
         if (table_.name(id, address)) on_table_changed();
         p->sessions.probe(id, context_);
@@ -180,7 +163,7 @@ public:
     link_table const& table() const { return table_; }
     std::string const& local_address() const { return address_; }
     /// How many nodes lead a group that relies on a witness.
-    std::size_t exposed_groups() const { return exposed_groups_; }
+    std::size_t exposed_groups() const { return ports_.exposed_count(); }
 
     // ---- for a catalog
 
@@ -205,16 +188,7 @@ public:
                          shared_bytes::copy_of(message)});
         schedule_round();
     }
-    /// The groups that have been awake since the last call. Nothing is recorded before the first.
-    std::vector<group_id> take_active() {
-        notes_activity_ = true;
-        auto all = std::exchange(active_, {});
-        for (group_id const group : all)
-            if (auto* const p = find(group)) p->is_active = false;
-        for (group_id const group : all)
-            if (auto* const p = find(group); p && p->is_awake) note_activity(*p);
-        return all;
-    }
+    std::vector<group_id> take_active() { return ports_.take_active(); }
     void exempt(group_id group) { catalog_.set_exempt(group); }
 
     // ---- for transports::shared
@@ -223,16 +197,7 @@ public:
     std::pair<port*, failure> attach(group_id group, local_identity self, Receiver& receiver) {
         if (auto bad = check_attach(group, self.self.id)) return {nullptr, std::move(bad)};
         if (self.address.empty()) self.address = address_;
-        port made{{group, std::move(self)},
-                  &receiver,
-                  [](void* r, parcel&& p, cluster_id c) {
-                      static_cast<Receiver*>(r)->on_parcel(std::move(p), c);
-                  },
-                  [](void* r, group_event const& e, certificate_status const& own) {
-                      tell(*static_cast<Receiver*>(r), e, own);
-                  },
-                  ++ports_made_};
-        auto& p = ports_.emplace(group.value, std::move(made)).first->second;
+        auto& p = ports_.add(group, std::move(self), receiver);
         p.sessions.share_identity(context_);
         // The node dials its peers right after this call, and the hellos should find that done.
         if (kept_.has(group)) attached_.push_back(group);
@@ -245,10 +210,9 @@ public:
         carry_out(p);
         set_awake(p, false);
         set_pending_writes(p, 0);
-        set_exposed(p, false);
         settle_entries(p, [](node_id) { return std::nullopt; });
-        pass_turn(p.sessions.group());
-        ports_.erase(p.sessions.group().value);
+        pass_turn(p.group());
+        ports_.remove(p);
     }
     void introduce(port& p, local_identity const& self) {
         p.sessions.introduce(self);
@@ -275,14 +239,14 @@ public:
             p.sessions.ask(id, address, context_);
             refresh(p);
         } else if (endpoint_) {
-            unverified_[{id, address}].insert(p.sessions.group());
+            unverified_[{id, address}].insert(p.group());
             endpoint_->ask(id, address);
         }
     }
     bool send(port& from, parcel&& p) {
         if (from.version != table_.version()) refresh(from);
         auto const to = p.message.to.id;
-        p.group = from.sessions.group().value;
+        p.group = from.group().value;
         bool const is_reached = endpoint_ && from.sessions.reaches(to);
         if (is_reached) schedule_round();
         auto const* const chunk = std::get_if<messages::chunk_reply>(&p.message.body);
@@ -294,7 +258,7 @@ public:
     // `link_budget` describes these four.
     std::uint64_t take_room(port const& p, node_id to) {
         if (is_exempt(p)) return UINT64_MAX;
-        auto const room = bytes_.take_room(p.sessions.group(), p.account, to);
+        auto const room = bytes_.take_room(p.group(), p.account, to);
         if (room == 0) schedule_round();
         return room;
     }
@@ -325,16 +289,11 @@ public:
     /// stops being awake. Returns false if the host is closed.
     bool set_timer(port& p, instant at) {
         if (!endpoint_) return false;
-        if (p.timer_at <= at) return true;
-        p.timer_at = at;
-        timers_.add({at, p.sessions.group()});
-        set_group_alarm();
+        if (ports_.set_timer(p, at)) set_group_alarm();
         return true;
     }
     void set_awake(port& p, bool is_awake) {
-        if (std::exchange(p.is_awake, is_awake) == is_awake) return;
-        note_activity(p);
-        if (!is_awake) p.timer_at = instant::max();
+        if (!ports_.set_awake(p, is_awake)) return;
         if (is_awake) budget_.on_woken();
         else budget_.on_resting();
     }
@@ -356,10 +315,7 @@ public:
     void on_writes_begun(port const& p, std::size_t count) {
         backlog_.on_begun(p.pending_writes, count);
     }
-    void set_exposed(port& p, bool is_exposed) {
-        if (std::exchange(p.is_exposed, is_exposed)) --exposed_groups_;
-        if (is_exposed) ++exposed_groups_;
-    }
+    void set_exposed(port& p, bool is_exposed) { ports_.set_exposed(p, is_exposed); }
     bool may_write(port const& p) const {
         return backlog_.admits(p.pending_writes) || is_exempt(p);
     }
@@ -376,7 +332,7 @@ public:
         return true;
     }
     bool is_snapshot_queued(port const& p, node_id to) const {
-        return turns_.is_queued(p.sessions.group().value, to, table_.now());
+        return turns_.is_queued(p.group().value, to, table_.now());
     }
 
 private:
@@ -452,19 +408,11 @@ private:
         if (!is_usable(group))
             return {errc::option_invalid,
                     codecs::concat({"group ", group.value, " is reserved; choose another number"})};
-        if (!ports_.contains(group.value)) return {};
+        if (!ports_.contains(group)) return {};
         return {errc::address_in_use, codecs::concat({"the host already runs a node of group ",
                                                       group.value, "; choose another number"})};
     }
-    bool is_exempt(port const& p) const { return catalog_.is_exempt(p.sessions.group()); }
-    port* find(group_id group) {
-        auto const at = ports_.find(group.value);
-        return at == ports_.end() ? nullptr : &at->second;
-    }
-    void note_activity(port& p) {
-        if (notes_activity_ && !std::exchange(p.is_active, true))
-            active_.push_back(p.sessions.group());
-    }
+    bool is_exempt(port const& p) const { return catalog_.is_exempt(p.group()); }
 
     // ---- from the endpoint
 
@@ -497,9 +445,9 @@ private:
     /// for the sake of a dead leader until the sweep reaches it (rule: link-loss-comes-first).
     void route(parcel&& p) {
         group_id const group{p.group};
-        auto* to = find(group);
+        auto* to = ports_.find(group);
         if (to && to->version != table_.version()) refresh(*to);
-        if (deliver_events()) to = find(group);
+        if (deliver_events()) to = ports_.find(group);
         auto const cluster = to ? to->sessions.cluster_of(p.message.from) : cluster_id{};
         if (!cluster && to && to->sessions.is_greeting(p.message.from.id)) {
             if (to->sessions.hurry_hello(p.message.from.id, context_)) carry_out(*to);
@@ -515,7 +463,7 @@ private:
     void on_introduction(node_id from, introduction i) {
         auto* const hello = std::get_if<transports::hello>(&i.what);
         if (!hello) kept_.drop(i.group, from);
-        if (auto* const p = find(i.group)) {
+        if (auto* const p = ports_.find(i.group)) {
             refresh(*p);
             auto const verdict = listener_.screen
                                      ? listener_.screen(i.group, from, i, p->sessions.self())
@@ -552,7 +500,7 @@ private:
             on_table_changed();
         }
         for (group_id const group : asked.mapped()) {
-            auto* const p = find(group);
+            auto* const p = ports_.find(group);
             if (!p) continue;
             if (why)
                 context_.out.events.push_back({group_event::kind::answer, id, false, peer, why});
@@ -579,7 +527,7 @@ private:
     }
     void carry_out(port const& p) {
         auto& out = context_.out;
-        auto const group = p.sessions.group();
+        auto const group = p.group();
         for (auto const& [to, i] : out.introductions) say(to, i);
         for (auto const& presence : out.presences) events_.push_back({group, p.serial, presence});
         for (auto& e : out.events) events_.push_back({group, p.serial, std::move(e)});
@@ -602,10 +550,10 @@ private:
         if (events_.empty()) return false;
         for (; !events_.empty() && endpoint_; events_.pop_front()) {
             auto const& [group, serial, what] = events_.front();
-            auto const* const p = find(group);
+            auto const* const p = ports_.find(group);
             if (!p || p->serial != serial) continue;
             if (auto const* e = std::get_if<group_event>(&what)) {
-                p->on_event(p->receiver, *e, certificate_);
+                p->notify(*e, certificate_);
             } else if (listener_.on_presence) {
                 auto const [at, is_present] = std::get<session_effects::presence>(what);
                 listener_.on_presence(group, at, is_present);
@@ -613,43 +561,15 @@ private:
         }
         return true;
     }
-    template <class Receiver>
-    static void tell(Receiver& r, group_event const& e, certificate_status const& own) {
-        switch (e.what) {
-            case group_event::kind::peer: return r.on_peer(e.peer);
-            case group_event::kind::lost: return r.on_lost(e.id, e.dialled);
-            case group_event::kind::down: return transports::report_down(r, e.id);
-            case group_event::kind::refused: return r.on_refused(e.id, e.why);
-            case group_event::kind::answer: return r.on_answer(e.id, e.peer, e.why);
-            case group_event::kind::certificate: return r.on_certificate(own);
-            case group_event::kind::timer:
-                if constexpr (requires { r.on_timer(); }) r.on_timer();
-                return;
-            case group_event::kind::disk_recovered:
-                if constexpr (requires { r.on_disk_recovered(); }) r.on_disk_recovered();
-                return;
-            case group_event::kind::link_has_room:
-                if constexpr (requires { r.on_link_has_room(); }) r.on_link_has_room();
-        }
-    }
 
     // ---- the sweep
 
-    /// In ascending order, which does not depend on the hash table.
-    template <class Predicate>
-    std::vector<group_id> groups_where(Predicate holds) const {
-        std::vector<group_id> groups;
-        for (auto const& [group, p] : ports_)
-            if (holds(p)) groups.push_back({group});
-        std::ranges::sort(groups);
-        return groups;
-    }
     /// Lets these groups learn of a change. Those that are awake do so at once: they are few, and
     /// one may be waiting for the answer of a dead leader.
     template <class Predicate>
     void enqueue_where(Predicate holds) {
-        for (group_id const group : groups_where(holds)) {
-            auto& p = *find(group);
+        for (group_id const group : ports_.groups_where(holds)) {
+            auto& p = *ports_.find(group);
             if (p.is_awake) refresh(p);
             else sweep_.add(group);
         }
@@ -659,7 +579,7 @@ private:
         while (endpoint_ && !sweep_.empty() && budget_.has_room()) {
             auto const item = sweep_.take();
             auto const before = effects_done_;
-            if (auto* const p = find(item.group)) refresh(*p);
+            if (auto* const p = ports_.find(item.group)) refresh(*p);
             if (item.task || before != effects_done_) budget_.take();
             if (item.task) item.task();
         }
@@ -667,11 +587,12 @@ private:
 
     /// Lets the groups that have seen a slow or full disk ask again.
     void announce_recovery() {
-        for (group_id const group : groups_where([](port const& p) { return p.knows_slow_disk; })) {
-            find(group)->knows_slow_disk = false;
+        for (group_id const group :
+             ports_.groups_where([](port const& p) { return p.knows_slow_disk; })) {
+            ports_.find(group)->knows_slow_disk = false;
             pace([this, group] {
-                if (auto const* const p = find(group))
-                    p->on_event(p->receiver, {group_event::kind::disk_recovered}, certificate_);
+                if (auto const* const p = ports_.find(group))
+                    p->notify({group_event::kind::disk_recovered}, certificate_);
             });
         }
     }
@@ -715,14 +636,14 @@ private:
     void give_turns() {
         for (auto due = bytes_.take_due(); !due.empty(); due = bytes_.take_due())
             for (group_id const group : due) {
-                auto const* const p = find(group);
-                if (p) p->on_event(p->receiver, {group_event::kind::link_has_room}, certificate_);
+                auto const* const p = ports_.find(group);
+                if (p) p->notify({group_event::kind::link_has_room}, certificate_);
                 else bytes_.pass(group);
             }
     }
 
     void set_group_alarm() {
-        auto const at = timers_.first();
+        auto const at = ports_.next_timer();
         if (group_alarm_.covers(at)) return;
         group_alarm_.set(at, [self = pointer{this}] {
             self->group_alarm_.fired();
@@ -732,12 +653,7 @@ private:
     }
     void expire_timers(instant now) {
         group_event const expired{group_event::kind::timer};
-        while (auto const due = timers_.take_due(now)) {
-            auto* const p = find(due->group);
-            if (!p || p->timer_at != due->at) continue;
-            p->timer_at = instant::max();
-            p->on_event(p->receiver, expired, certificate_);
-        }
+        while (auto const* const p = ports_.take_expired(now)) p->notify(expired, certificate_);
     }
     void set_alarm() {
         if (auto const at = ticks_.needed_tick(!sweep_.empty()))
@@ -792,11 +708,7 @@ private:
         endpoint_->send({{self_, to, {}, {}, beat}, {}, {}});
     }
 
-    bool is_used(node_id id) const {
-        return catalog_.is_kept(id) || std::ranges::any_of(ports_, [id](auto const& p) {
-                   return p.second.sessions.knows(id);
-               });
-    }
+    bool is_used(node_id id) const { return catalog_.is_kept(id) || ports_.any_knows(id); }
     void forget_unused_links() {
         for (node_id const id :
              table_.find_unused([this](node_id each) { return is_used(each); })) {
@@ -829,7 +741,7 @@ private:
     std::optional<typename link_transport<Policies>::type::template endpoint<strand_type, inbox>>
         endpoint_;
     driver::alarm<typename Policies::clock::template timer<strand_type>> alarm_;
-    decltype(alarm_) group_alarm_;  ///< for `timers_`
+    decltype(alarm_) group_alarm_;  ///< for the timers of `ports_`
     link_listener listener_;
     member_id self_;
     cluster_id cluster_;
@@ -845,8 +757,7 @@ private:
     link_distances distances_;
     link_budget bytes_;
     snapshot_turns turns_;
-    group_timers timers_;
-    boost::unordered_map<std::uint64_t, port> ports_;
+    port_table ports_;
     kept_hellos kept_;
     std::vector<group_id> attached_;  ///< nodes that have yet to get their kept hellos
     /// The groups whose questions wait until a host has answered at an address.
@@ -855,13 +766,9 @@ private:
     sweep_queue sweep_;
 
     catalog_peers catalog_;
-    std::vector<group_id> active_;
-    bool notes_activity_ = false;
 
     std::optional<instant> round_began_;  ///< set while `end_round` is scheduled or runs
-    std::uint64_t ports_made_ = 0;
     std::uint64_t effects_done_ = 0;
-    std::size_t exposed_groups_ = 0;
     bool has_table_changed_ = false;
 };
 
