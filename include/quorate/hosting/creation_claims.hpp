@@ -3,6 +3,7 @@
 #ifndef QUORATE_HOSTING_CREATION_CLAIMS_HPP
 #define QUORATE_HOSTING_CREATION_CLAIMS_HPP
 
+#include <cassert>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/hosting/hosted_replica.hpp>
 #include <quorate/hosting/links.hpp>
@@ -50,6 +51,7 @@ class creation_claims {
     /// Claims the replica for this host's own creation, unless it has the group. Precondition: it
     /// has a plan.
     failure claim_for_plan(group_id group, replica& r) {
+        assert(r.plan);
         auto const image = host().log->image_of(group);
         if (!image || image->log.last()) return {};
         auto const self = host().options.id;

@@ -3,6 +3,7 @@
 #ifndef QUORATE_HOSTING_GROUP_IMAGE_HPP
 #define QUORATE_HOSTING_GROUP_IMAGE_HPP
 
+#include <cassert>
 #include <cstdint>
 #include <list>
 #include <map>
@@ -80,7 +81,10 @@ public:
     }
     bool empty() const { return by_age_.empty(); }
     /// Precondition: !empty().
-    group_image& oldest() const { return *by_age_.front(); }
+    group_image& oldest() const {
+        assert(!empty());
+        return *by_age_.front();
+    }
     /// Calls `f(group_image const&)` for each.
     template <class F>
     void for_each(F f) const {
@@ -105,7 +109,10 @@ public:
         by_group_.erase(at);
     }
     /// Makes the oldest image the newest. Precondition: !empty().
-    void rotate() { by_age_.splice(by_age_.end(), by_age_, by_age_.begin()); }
+    void rotate() {
+        assert(!empty());
+        by_age_.splice(by_age_.end(), by_age_, by_age_.begin());
+    }
 
 private:
     std::list<pointer> by_age_;

@@ -86,6 +86,7 @@ public:
     }
     /// Precondition: the image is in `images()`.
     void drop(group_image const& image) {
+        assert(images_.find(image.group).get() == &image);
         live_ -= image.weight();
         forget_pending(image.group);
         write(image.group, records::gone{});

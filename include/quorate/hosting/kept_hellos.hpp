@@ -3,6 +3,7 @@
 #ifndef QUORATE_HOSTING_KEPT_HELLOS_HPP
 #define QUORATE_HOSTING_KEPT_HELLOS_HPP
 
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -26,6 +27,7 @@ public:
     /// Precondition: the link with the sender is up.
     void keep(group_id group, transports::hello hello, link_table const& links) {
         auto const from = hello.sender.self.id;
+        assert(links.find(from) && links.find(from)->is_up());
         auto& all = groups_[group];
         std::erase_if(all, [&](kept const& k) {
             return !k.is_current(links) ||

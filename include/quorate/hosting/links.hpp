@@ -7,6 +7,7 @@
 #include <boost/asio/strand.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <deque>
@@ -126,6 +127,7 @@ public:
     }
     /// The host is gone. Precondition: it is not open.
     void release() {
+        assert(!endpoint_);
         home_.cut();
         home_.release();
     }

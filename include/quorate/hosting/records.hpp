@@ -4,6 +4,7 @@
 #define QUORATE_HOSTING_RECORDS_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
@@ -153,6 +154,7 @@ inline void encode(writer& out, group_id group, cluster_id const& r) {
 }
 /// Writes one `entries` record. Precondition: there is a run, and the runs are consecutive.
 inline void encode(writer& out, group_id group, entry_runs const& runs) {
+    assert(!runs.empty());
     std::size_t size = 0;
     for (auto const& run : runs) size += run.bytes.size();
     put_head(out, group, kind::entries);

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <boost/asio/bind_executor.hpp>
 #include <boost/core/no_exceptions_support.hpp>
+#include <cassert>
 #include <cstdint>
 #include <functional>
 #include <map>
@@ -617,6 +618,7 @@ private:
 
     /// Precondition: the replica has no node that runs.
     void drop_now(group_id group, replica& r) {
+        assert(r.at != stage::starting && r.at != stage::running);
         r.at = stage::dropping;
         r.intent.must_drop = true;
         end_creations(r, {errc::not_running,

@@ -188,6 +188,7 @@ public:
     /// Removes a replica's directories once all that is staged is durable. Precondition: no image
     /// has this store.
     void remove_directories(group_id group, incarnation store) {
+        assert(!has(group) || find(group)->store != store);
         if (!is_open_) return;
         directories_.drop(group, store, journal_.last());
         schedule();

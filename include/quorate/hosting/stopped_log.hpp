@@ -3,6 +3,7 @@
 #ifndef QUORATE_HOSTING_STOPPED_LOG_HPP
 #define QUORATE_HOSTING_STOPPED_LOG_HPP
 
+#include <cassert>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/check_options.hpp>
@@ -95,7 +96,10 @@ public:
         return found;
     }
     /// Precondition: the group has an image.
-    group_store store_of(group_id group) { return {journal_, *images().find(group)}; }
+    group_store store_of(group_id group) {
+        assert(images().find(group));
+        return {journal_, *images().find(group)};
+    }
     /// Precondition: the group has no image.
     group_store create(group_id group, incarnation store) {
         journal_.create(group, store);

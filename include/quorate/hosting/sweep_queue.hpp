@@ -3,6 +3,7 @@
 #ifndef QUORATE_HOSTING_SWEEP_QUEUE_HPP
 #define QUORATE_HOSTING_SWEEP_QUEUE_HPP
 
+#include <cassert>
 #include <deque>
 #include <functional>
 #include <map>
@@ -33,6 +34,7 @@ public:
     void add(std::function<void()> task) { items_.push_back({{}, std::move(task)}); }
     /// Precondition: it is not empty.
     item take() {
+        assert(!empty());
         auto first = std::move(items_.front());
         items_.pop_front();
         queued_.erase(first.group);

@@ -3,6 +3,7 @@
 #ifndef QUORATE_HOSTING_SYNC_WAITERS_HPP
 #define QUORATE_HOSTING_SYNC_WAITERS_HPP
 
+#include <cassert>
 #include <concepts>
 #include <cstddef>
 #include <new>
@@ -61,10 +62,12 @@ public:
 
     /// Precondition: durable() < entry, and the next sync will take that entry if none has.
     void add(log_index entry, sync_waiter waiter) {
+        assert(durable_ < entry);
         (entry <= taken_ ? in_this_sync_ : in_next_sync_).push_back(std::move(waiter));
     }
     /// Precondition: no sync is running.
     void begin_sync(log_index last) {
+        assert(in_this_sync_.empty());
         taken_ = last;
         in_this_sync_.swap(in_next_sync_);
     }

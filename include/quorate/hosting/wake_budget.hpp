@@ -4,6 +4,7 @@
 #define QUORATE_HOSTING_WAKE_BUDGET_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <chrono>
 #include <cstdint>
 #include <quorate/time.hpp>
@@ -42,7 +43,10 @@ public:
     /// Whether the host may start or notify one more group before the next tick.
     bool has_room() const { return left_ != 0; }
     /// Precondition: `has_room()`.
-    void take() { --left_; }
+    void take() {
+        assert(has_room());
+        --left_;
+    }
 
     /// Whether a caller may wake one more group (rule: overload-is-refused). `overdue`: for how
     /// long the next tick has been due. A host that is a heartbeat late admits a sixteenth. So does
