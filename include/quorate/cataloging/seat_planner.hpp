@@ -218,6 +218,11 @@ private:
         if (add_seats(g_, next, 1, is_candidate) != 0) return {};
         next.back().votes = from.votes;
         next.back().priority = from.priority;
+        return replacement(kind, std::move(next), from, reason);
+    }
+    /// The change to `next`, in which a new member has taken the seat `from`.
+    step replacement(step_kind kind, std::vector<seat> next, seat const& from,
+                     char const* reason) const {
         if (from.priority != 0 && is_majority() && has_one_preferred())
             prefer_least_used(g_.all, next);
         auto s = change(kind, std::move(next), from.who.id, reason);
@@ -340,11 +345,8 @@ private:
             return add(false) ? step::local({next.back().who.id}, {order_kind::prepare, g_.group})
                               : step{};
         next.back().who.store = g_.empty_on(next.back().who.id)->store;
-        if (s.priority != 0 && has_one_preferred()) prefer_least_used(g_.all, next);
-        auto moved = change(step_kind::repair, std::move(next), s.who.id,
-                            "has failed, and only a witness can take its place");
-        moved.what.from = s.who.id;
-        return moved;
+        return replacement(step_kind::repair, std::move(next), s,
+                           "has failed, and only a witness can take its place");
     }
     step replace_failed(seat const& s) const {
         if (awaits_operator(s))
