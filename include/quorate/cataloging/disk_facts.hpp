@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/divide_up.hpp>
+#include <quorate/driver/snapshots/copy_cost.hpp>
 #include <string>
 
 // Hides macros of other libraries from this header.
@@ -37,7 +38,7 @@ struct disk_facts {
     /// The room that a replica needs while it arrives, as a snapshot and as the state loaded from
     /// that snapshot (rule: moves-fit-their-disks).
     std::uint64_t cost_of(std::uint64_t bytes) const {
-        return std::max(2 * bytes, footprint_of(bytes));
+        return std::max(driver::copy_cost(bytes, {.is_new_replica = true}), footprint_of(bytes));
     }
 };
 

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <quorate/core/on_demand.hpp>
+#include <quorate/driver/snapshots/copy_cost.hpp>
 #include <quorate/driver/space_monitor.hpp>
 #include <quorate/time.hpp>
 
@@ -49,6 +50,23 @@ public:
     };
 
     explicit snapshot_space(duration election_timeout) : timeout_{election_timeout} {}
+
+    /// What remains of the transfer of a snapshot of `bytes`. `done` counts the bytes that were
+    /// received, and those that were loaded.
+    static transfer remaining_transfer(std::uint64_t bytes, std::uint64_t done, copy_target to,
+                                       bool is_hosted) {
+        // The reserve covers a small state, such as the catalog's (rule: catalog-passes-limits).
+        if (bytes < (1U << 20U)) to.is_new_replica = false;
+        auto const kind = to.is_new_replica        ? copy_kind::added
+                          : bytes < to.state_bytes ? copy_kind::shrinking
+                                                   : copy_kind::temporary;
+        auto const all = copy_cost(bytes, to);
+        auto const rest = all - std::min(all, done);
+        // Only a host knows where a machine keeps its files. A load in place cannot be stopped.
+        bool const is_certain =
+            is_hosted || to.loads_in_place || (to.is_new_replica && !to.has_separate_snapshots);
+        return {rest, kind, is_certain ? 0 : std::min(rest, all - bytes)};
+    }
 
     /// The monitor must live as long as this object is used.
     void attach(space_monitor& disk) { disk_ = &disk; }

@@ -23,6 +23,7 @@
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
+#include <quorate/driver/snapshots/copy_cost.hpp>
 #include <quorate/driver/snapshots/early_compaction.hpp>
 #include <quorate/driver/snapshots/in_place_load.hpp>
 #include <quorate/driver/snapshots/log_retention.hpp>
@@ -282,7 +283,7 @@ public:
         if (keeps_log() && options_.snapshot_log_bytes <= machine_.applied_bytes())
             warn_of_kept_log();
         if (auto const r = pump_.take_fetch(); r && may_replace_log() && !repeat_rejection(*r))
-            if (space_.may_fetch(cost_of_transfer(r->what.digest.bytes, 0), pump_.now()))
+            if (space_.may_fetch(remaining_transfer(r->what.digest.bytes, 0), pump_.now()))
                 receiver_.fetch(*r);
         for (auto& p : std::exchange(chunks_, {})) {
             if (std::holds_alternative<messages::chunk_request>(p.message.body))
@@ -751,26 +752,15 @@ private:
         maker_->limit_to(room.bytes_max);
         return true;
     }
-    /// `done` counts the bytes that were received, and those that were loaded.
-    snapshot_space::transfer cost_of_transfer(std::uint64_t bytes, std::uint64_t done) const {
+    snapshot_space::transfer remaining_transfer(std::uint64_t bytes, std::uint64_t done) const {
         auto const& traits = machine_.traits();
-        auto const own = state_bytes();
-        // The reserve covers a small state, such as the catalog's (rule: catalog-passes-limits).
-        bool const is_added = !pump_.raft()->last_index() && (1U << 20U) <= bytes;
-        auto const kind = is_added      ? copy_kind::added
-                          : bytes < own ? copy_kind::shrinking
-                                        : copy_kind::temporary;
-        auto all = bytes;
-        // A new replica needs the second half for its database, or else for its next snapshot.
-        if (kind == copy_kind::added) all += bytes;
-        else if (traits.is_durable && !traits.linking)
-            all += traits.loads_in_place ? bytes - std::min(bytes, own) : bytes;
-        // The log's disk has room for one snapshot, even if they are on another file system.
-        if (is_separate_ && !traits.is_durable) all = bytes;
-        auto const rest = all - std::min(all, done);
-        // Only a host knows where a machine keeps its files. A load in place cannot be stopped.
-        bool const is_certain = is_hosted || traits.loads_in_place || (is_added && !is_separate_);
-        return {rest, kind, is_certain ? 0 : std::min(rest, all - bytes)};
+        copy_target const to{.is_new_replica = !pump_.raft()->last_index(),
+                             .state_bytes = state_bytes(),
+                             .is_durable = traits.is_durable,
+                             .shares_files = traits.linking != nullptr,
+                             .loads_in_place = traits.loads_in_place,
+                             .has_separate_snapshots = is_separate_};
+        return snapshot_space::remaining_transfer(bytes, done, to, is_hosted);
     }
     bool begin_fetch_job() {
         auto const& raft = *pump_.raft();
@@ -833,7 +823,7 @@ private:
             if (is_replacing_) count_replaced_snapshot();
         if (receiver_.is_finishing()) return;
         if (bytes == 0) return space_.on_transfer_ended();
-        auto const rest = cost_of_transfer(bytes, receiver_.done());
+        auto const rest = remaining_transfer(bytes, receiver_.done());
         auto const missing = space_.reserve_transfer(rest, receiver_.is_busy(), pump_.now());
         // A load that had room when it began runs to its end.
         if (missing == 0 || (receiver_.has_machine() && rest.uncertain == 0)) return;

@@ -166,4 +166,22 @@ BOOST_FIXTURE_TEST_CASE(a_compaction_that_would_fill_the_disk_awaits_replacement
     BOOST_TEST(!b.reserve_save(100, true, now).must_wait);
 }
 
+BOOST_AUTO_TEST_CASE(a_transfer_is_classified_by_the_state_that_it_replaces) {
+    auto const kind = [](std::uint64_t bytes, driver::copy_target const& to) {
+        return driver::snapshot_space::remaining_transfer(bytes, 0, to, false).kind;
+    };
+    BOOST_TEST((kind(1'048'576, {.is_new_replica = true}) == copy_kind::added));
+    BOOST_TEST((kind(1'048'575, {.is_new_replica = true}) == copy_kind::temporary));
+    BOOST_TEST((kind(99, {.state_bytes = 100}) == copy_kind::shrinking));
+}
+
+BOOST_AUTO_TEST_CASE(only_a_host_knows_where_the_second_copy_goes) {
+    using driver::snapshot_space;
+    driver::copy_target const to{.is_durable = true};
+    BOOST_TEST(snapshot_space::remaining_transfer(100, 30, to, false).bytes == 170U);
+    BOOST_TEST(snapshot_space::remaining_transfer(100, 30, to, false).uncertain == 100U);
+    BOOST_TEST(snapshot_space::remaining_transfer(100, 160, to, false).uncertain == 40U);
+    BOOST_TEST(snapshot_space::remaining_transfer(100, 30, to, true).uncertain == 0U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
