@@ -5,10 +5,8 @@
 
 #include <algorithm>
 #include <atomic>
-#include <chrono>
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/core/installation.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/core/stall.hpp>
@@ -29,6 +27,7 @@
 #include <quorate/driver/snapshots/log_retention.hpp>
 #include <quorate/driver/snapshots/pause_warning.hpp>
 #include <quorate/driver/snapshots/snapshot_check.hpp>
+#include <quorate/driver/snapshots/snapshot_failures.hpp>
 #include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
 #include <quorate/driver/snapshots/snapshot_receiver.hpp>
@@ -396,8 +395,7 @@ public:
     /// Whether the job that has just begun in the lane `save` needs the machine for itself.
     bool uses_machine() const { return is_loading() || (maker_ && maker_->uses_machine()); }
     bool is_saving() const { return maker_ && maker_->is_busy(); }
-    /// Whether three saves in a row have failed, for another reason than a lack of space.
-    bool cannot_save() const { return failed_saves_ == 3; }
+    bool cannot_save() const { return failures_.cannot_save(); }
     /// Is a job under way, in any lane?
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
@@ -531,10 +529,7 @@ private:
         if (machine_.traits().linking &&
             (bad.code == errc::store_corrupt || bad.code == errc::store_io))
             return pump_.fail(shared_damage(bad.text));
-        failure_.get_or_make() = {bad.code, codecs::concat({"a snapshot cannot be read: ", bad.text,
-                                                            "; a new snapshot will replace it"})};
-        next_try_ = pump_.now();
-        says_.warn(failure_->text);
+        says_.warn(failures_.on_unreadable(bad, pump_.now()));
     }
     snapshot_status const& shown() const { return says_.board().now().snapshots; }
     /// Tells the status, if it has changed.
@@ -547,8 +542,7 @@ private:
         now.from = r ? r->from.id : node_id{};
         now.done = receiver_.done();
         now.of = r ? 2 * r->what.digest.bytes : 0;
-        if (failure_) now.failure = *failure_;
-        now.next_try = next_try_;
+        failures_.describe(now);
         now.differences = differences_;
         if (sender_)
             for (auto const& p : sender_->queue().places())
@@ -560,20 +554,6 @@ private:
                 says_.board().set(&node_status::not_compared, not_compared);
         }
         if (now != shown()) says_.board().set(&node_status::snapshots, std::move(now));
-    }
-    /// `what`: what was tried in vain.
-    [[gnu::cold]] void tell_failure(char const* what, failure const& bad, duration pause) {
-        failure_.get_or_make() = {bad.code, what + bad.text};
-        next_try_ = pump_.now() + pause;
-        says_.warn(failure_->text + "; retrying in " + in_seconds(pause));
-    }
-    void tell_success() {
-        failure_.reset();
-        next_try_ = {};
-        failed_saves_ = 0;
-    }
-    static std::string in_seconds(duration d) {
-        return std::to_string(std::chrono::ceil<std::chrono::seconds>(d).count()) + " s";
     }
     /// Only what the disk holds may be in a snapshot, and the machine must be between two turns.
     void begin_snapshot() {
@@ -609,7 +589,7 @@ private:
         auto const now = pump_.now();
         lose(maker_->take_damage());  // it must not count when the log is cut
         if (auto const bad = maker_->take_failure()) return fail_save(bad);
-        tell_success();
+        failures_.clear();
         if (schedule_.taken(maker_->made())) cut_log();
         if (is_replacing_) early_.ask(compaction_need::trim);
         if (machine_.traits().is_comparable()) {
@@ -633,12 +613,14 @@ private:
             says_.tell(events::machine_warning{{text}, options_.id});
     }
     [[gnu::cold]] void fail_save(failure const& bad) {
-        if (bad.code != errc::store_full && !cannot_save()) ++failed_saves_;
+        failures_.count_failed_save(bad.code);
         schedule_.failed(pump_.now());
         bool const is_full = bad.code == errc::store_full;
         if (is_full) receiver_.make_room();
         callers_.on_ended(bad.code, {}, is_full ? bad.text.c_str() : "");
-        if (pump_.works()) tell_failure("no snapshot was made: ", bad, schedule_.pause());
+        if (!pump_.works()) return;
+        says_.warn(
+            failures_.on_failed("no snapshot was made: ", bad, pump_.now(), schedule_.pause()));
     }
     [[gnu::cold]] void fail_transfer(failure const& bad) {
         // The leader offers one all the while, and the core takes it after this time.
@@ -648,7 +630,7 @@ private:
             if (!space_.is_transfer_refused() || !space_.is_disk_contended()) receiver_.make_room();
             pause = space_.pause_transfers(pause, pump_.now());
         }
-        tell_failure("no snapshot was received: ", bad, pause);
+        says_.warn(failures_.on_failed("no snapshot was received: ", bad, pump_.now(), pause));
     }
     /// Without a new snapshot after the upgrade, a quiet cluster might never record its types.
     void replace_untyped_snapshot() {
@@ -711,16 +693,7 @@ private:
     [[gnu::cold]] void leave_slowest() {
         auto const slow =
             pump_.step([&](auto& core, auto&) { return core.leave_slowest(pump_.now()); });
-        if (!slow) return;
-        using std::chrono::ceil, std::chrono::seconds;
-        auto const took = std::max<std::uint64_t>(
-            1, static_cast<std::uint64_t>(ceil<seconds>(slow->took).count()));
-        says_.notice(codecs::concat({"node ", slow->who.id.value,
-                                     " is receiving a snapshot too slowly, so the log is compacted "
-                                     "without waiting for it: it gets ",
-                                     slow->done / took, " bytes/s and needs ", slow->of / took,
-                                     "; retrying in ", in_seconds(slow->pause),
-                                     "; if this recurs, check that node's network and disk"}));
+        if (slow) says_.notice(snapshot_failures::notice_of(*slow));
     }
     /// A machine that keeps its state itself may lag behind the snapshots at a start. The log stays
     /// as long as it needs that.
@@ -895,16 +868,14 @@ private:
         if (pump_.has_stranded_member()) database_->schedule.ask(compaction_need::soon);
         compact_to_sync(needs_of_members());
         save_for(needs_of_members());  // the compaction may have changed them
-        if (failure_expiry() <= pump_.now() && !is_saving() && !is_receiving()) tell_success();
+        if (failure_expiry() <= pump_.now() && !is_saving() && !is_receiving()) failures_.clear();
         auto& removal_at = database_->removal_at;
         if (removal_at <= pump_.now()) receiver_.tidy();
         if (!receiver_.has_unremoved()) removal_at = instant::max();
         else removal_at = std::min(removal_at, pump_.now() + 3 * options_.core.election_timeout);
     }
     /// No regular snapshot clears a failure from the status, so it goes if nobody has tried again.
-    instant failure_expiry() const {
-        return failure_ ? next_try_ + options_.core.election_timeout : instant::max();
-    }
+    instant failure_expiry() const { return failures_.overdue_at(options_.core.election_timeout); }
     /// Unlike a caller's snapshot, this one does not wait until the log that was found at the start
     /// is applied. Committing those entries may need the very member that waits for it.
     void save_for(core::member_needs const& members) {
@@ -964,7 +935,7 @@ private:
             schedule_.replace(what, machine_.applied_bytes());
             if (database_) database_->schedule.restart();
             space_.on_installed();
-            tell_success();
+            failures_.clear();
             if (!is_in_place) says_.tell(events::snapshot_installed{what.at, from.id});
         }
         receiver_.settled();
@@ -996,8 +967,7 @@ private:
     std::optional<instant> rests_since_;        ///< the machine, at a point
     messages::state_report saved_;              ///< of the newest snapshot that was made here
     core::on_demand<state_comparison> states_;  ///< while this node leads
-    core::on_demand<failure> failure_;          ///< see snapshot_status
-    instant next_try_;
+    snapshot_failures failures_;
     std::uint64_t differences_ = 0;
     snapshot_rejections rejections_;
     bool is_stopped_ = false;
@@ -1005,7 +975,6 @@ private:
     /// The host is short of space, so the last snapshot is deleted as soon as the new one has been
     /// verified. Otherwise a backup of all groups could double the used space.
     bool is_replacing_ = false;
-    std::uint8_t failed_saves_ = 0;
     log_retention retention_;
     pause_warning pause_warning_;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
