@@ -17,6 +17,7 @@
 #include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/file_policy_warning.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/pump.hpp>
@@ -26,10 +27,9 @@
 #include <quorate/driver/snapshots/in_place_load.hpp>
 #include <quorate/driver/snapshots/log_retention.hpp>
 #include <quorate/driver/snapshots/pause_warning.hpp>
-#include <quorate/driver/snapshots/snapshot_check.hpp>
 #include <quorate/driver/snapshots/snapshot_failures.hpp>
-#include <quorate/driver/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
+#include <quorate/driver/snapshots/snapshot_readers.hpp>
 #include <quorate/driver/snapshots/snapshot_receiver.hpp>
 #include <quorate/driver/snapshots/snapshot_rejections.hpp>
 #include <quorate/driver/snapshots/snapshot_schedule.hpp>
@@ -70,7 +70,7 @@ class snapshots {
     using pump_type = pump<Policies, Network>;
     using announcer_type = announcer<typename Policies::observer>;
     /// The engine of a host has no code for loads in place.
-    static constexpr bool is_hosted = queues_snapshot_jobs<Policies>;
+    static constexpr bool is_hosted = driver::is_hosted<Policies>;
 
 public:
     snapshots(pump_type& pump, Network& network, announcer_type& says,
@@ -205,11 +205,11 @@ public:
         if (options_.witness)
             return complete(r.op, as_error_code(errc::not_leader, witness_refusal), nullptr);
         if (why_not) return complete(r.op, why_not, nullptr);
-        lender_.get_or_make(shelf_).add({std::move(r.op), r.id, r.from});
+        readers_.add(shelf_, {std::move(r.op), r.id, r.from});
     }
     void cancel(std::uint64_t id) {
         callers_.cancel(id);
-        if (lender_) lender_->cancel(id);
+        readers_.cancel(id);
     }
     /// The node stops. If it was still being opened, this ends soon.
     [[gnu::cold]] void end() {
@@ -219,7 +219,7 @@ public:
         receiver_.stop();
         space_.release();
         callers_.end_all(as_error_code(errc::not_running));
-        if (lender_) lender_->end_all(as_error_code(errc::not_running));
+        readers_.end_all(as_error_code(errc::not_running));
         snapshot_status rest;  // it does nothing with snapshots any more
         rest.newest = shown().newest;
         rest.bytes = shown().bytes;
@@ -227,7 +227,7 @@ public:
     }
     void drop() {
         callers_.drop();
-        if (lender_) lender_->drop();
+        readers_.drop();
     }
 
     /// A question for a chunk, or an answer. It waits for `settle`.
@@ -296,7 +296,7 @@ public:
         bool const is_replaced = install();
         update_reservations();
         receiver_.ask(raft, network_, pump_.now());
-        if constexpr (rules_of<Policies>::rests) note_queues();
+        if constexpr (can_rest<Policies>) note_queues();
         if (auto const& r = receiver_.wanted())
             pump_.step([&](auto& core, auto&) {
                 auto const more = receiver_.other_progress();
@@ -324,8 +324,7 @@ public:
     std::uint64_t idle_bytes() const {
         if (!is_at_work() || database_ || is_replacing_ || early_.is_asked()) return 0;
         if (is_busy() || is_saving() || is_receiving() || is_due() || rests_since_) return 0;
-        if ((sender_ && !sender_->is_idle(pump_.now())) || (lender_ && !lender_->is_idle()))
-            return 0;
+        if ((sender_ && !sender_->is_idle(pump_.now())) || readers_.is_lending()) return 0;
         auto const& raft = *pump_.raft();
         if (schedule_.is_replaying() || !schedule_.may_begin(pump_.now()) ||
             raft.base().index < schedule_.cut_to() ||
@@ -342,8 +341,7 @@ public:
         if (which == lane::fetch) return begin_fetch_job();
         if (which == lane::send) return begin_send_job();
         if (which == lane::lend)
-            return !is_checking() &&
-                   ((lender_ && lender_->begin(schedule_.newest())) || begin_check());
+            return readers_.begin(shelf_, schedule_.newest(), check_rate(), pump_.now());
         if (is_loading()) return load_->begin(pump_.raft()->stable_index());
         if (!is_hosted && is_saving() && !pump_.raft()->last_index()) return begin_import_job();
         if (is_syncing()) return false;
@@ -376,16 +374,14 @@ public:
         if (which == lane::save) maker_->run(machine_.hosted(), machine_.stopwatch());
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
         else if (which == lane::send) sender_->run();
-        else if (is_checking()) check_->run();
-        else lender_->run();
+        else readers_.run();
     }
     void end(lane which) {
         if (which == lane::save && is_loading()) return end_load();
         if (which == lane::save && is_syncing()) return end_sync();
         if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
         if (which == lane::fetch) return end_fetch_job();
-        if (which == lane::lend)
-            return lose(is_checking() ? check_->end(pump_.now()) : lender_->end());
+        if (which == lane::lend) return lose(readers_.end(pump_.now()));
         auto const sent = sender_->end(*pump_.raft(), network_, pump_.now());
         if (sent)
             pump_.step([&](auto& core, auto&) { core.snapshot_sent(sent->first, sent->second); });
@@ -399,21 +395,20 @@ public:
     /// Is a job under way, in any lane?
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
-               (sender_ && sender_->is_busy()) || (lender_ && lender_->is_busy()) || is_syncing() ||
-               (is_loading() && load_->runs()) || is_checking();
+               (sender_ && sender_->is_busy()) || readers_.is_busy() || is_syncing() ||
+               (is_loading() && load_->runs());
     }
     instant deadline() const {
         auto at = sender_ ? sender_->deadline() : instant::max();
         // At rest no heartbeat starts the batch in which a postponed snapshot would begin.
-        if constexpr (rules_of<Policies>::rests) {
+        if constexpr (can_rest<Policies>) {
             auto const retry_at = schedule_.not_before();
             if (pump_.now() < retry_at && schedule_.is_due(machine_.applied_bytes(), retry_at))
                 at = std::min(at, retry_at);
             if (early_.is_asked() && pump_.now() < retry_at) at = std::min(at, retry_at);
             at = std::min(at, early_.deadline(pump_.now()));
             at = std::min(at, space_.deadline(pump_.now()));
-            if (check_ && pump_.now() < check_->due_at(schedule_.newest()))
-                at = std::min(at, check_->due_at(schedule_.newest()));
+            at = std::min(at, readers_.deadline(schedule_.newest(), pump_.now()));
         }
         if (database_)
             for (instant const due :
@@ -425,7 +420,7 @@ public:
         shelf_.end_start();
         if (!is_saving()) maker_.reset();
         if (sender_ && sender_->is_idle(pump_.now())) sender_.reset();
-        if (lender_ && lender_->is_idle()) lender_.reset();
+        readers_.release_memory();
         callers_.release_memory();
     }
 
@@ -514,12 +509,8 @@ private:
         bool const is_stored = schedule_.newest().at.index <= pump_.raft()->stable_index();
         return is_stored ? kept_snapshots{schedule_.newest(), schedule_.older()} : kept_snapshots{};
     }
-    bool is_checking() const { return !is_hosted && check_ && check_->is_busy(); }
-    bool begin_check() {
-        auto const rate = options_.check_bytes_per_second;
-        if (is_hosted || !machine_.traits().linking || rate == 0) return false;
-        if (lender_ && lender_->is_busy()) return false;
-        return check_.get_or_make(shelf_, rate).begin(schedule_.newest(), pump_.now());
+    std::uint64_t check_rate() const {
+        return machine_.traits().linking ? options_.check_bytes_per_second : 0;
     }
     /// This snapshot cannot be read (rule: damaged-snapshot-is-replaced).
     void lose(std::pair<snapshot_id, failure> const& unreadable) {
@@ -895,8 +886,7 @@ private:
             members.wants_snapshot || (sender_ && !sender_->queue().places().empty());
         bool const must_leave = syncs.must_leave_members(base, members);
         if (must_leave) leave_slowest();
-        bool const is_lent =
-            pump_.now() < database_->snapshot_until || (lender_ && !lender_->is_idle());
+        bool const is_lent = pump_.now() < database_->snapshot_until || readers_.is_lending();
         auto const newest = schedule_.newest().at.index;
         bool const keeps = (is_sent && !must_leave && !syncs.is_held_in_vain(newest, members)) ||
                            is_lent || syncs.synced().index < newest;
@@ -959,8 +949,7 @@ private:
     core::on_demand<snapshot_maker<Policies>> maker_;
     snapshot_receiver<Policies> receiver_;
     core::on_demand<snapshot_sender<Policies>> sender_;
-    core::on_demand<snapshot_lender<Policies>> lender_;
-    core::on_demand<snapshot_check<Policies>> check_;  ///< it shares the lane of `lender_`
+    snapshot_readers<Policies> readers_;
     core::on_demand<in_place_load> load_;
     snapshot_waiters callers_;
     std::vector<parcel> chunks_;                ///< of this batch
