@@ -23,6 +23,7 @@
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/copy_cost.hpp>
+#include <quorate/driver/snapshots/divergence_monitor.hpp>
 #include <quorate/driver/snapshots/early_compaction.hpp>
 #include <quorate/driver/snapshots/in_place_load.hpp>
 #include <quorate/driver/snapshots/log_retention.hpp>
@@ -36,7 +37,6 @@
 #include <quorate/driver/snapshots/snapshot_sender.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/snapshots/snapshot_space.hpp>
-#include <quorate/driver/snapshots/state_comparison.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/snapshots/sync_schedule.hpp>
 #include <quorate/driver/store_history.hpp>
@@ -290,8 +290,8 @@ public:
             else take_chunk(std::move(p));
         }
         for (auto const& s : pump_.take_saved()) {
-            if (saved_.at) compare(raft.self().id, saved_);
-            compare(s.who.id, s.what);
+            divergence_.compare_own(raft.self().id, says_);
+            divergence_.compare(s.who.id, s.what, says_);
         }
         bool const is_replaced = install();
         update_reservations();
@@ -462,15 +462,8 @@ private:
         machine_.pass_point();
     }
     bool is_comparable() const { return machine_.traits().is_comparable() && !database_; }
-    /// Equal logs must give equal states (rule: states-are-compared).
-    void compare(node_id who, messages::state_report const& what) {
-        auto const text = states_.get_or_make().add(who, what);
-        if (!text.empty()) report_difference(what.at, text);
-    }
-    [[gnu::cold]] void report_difference(log_index at, std::string const& text) {
-        ++differences_;
-        says_.tell(events::states_differ{at, text});
-        says_.notice(text);
+    void report_difference(log_index at, std::string const& text) {
+        divergence_.report(at, text, says_);
     }
 
     // ---- loaded states with another digest (rule: loads-match-the-digest)
@@ -534,7 +527,7 @@ private:
         now.done = receiver_.done();
         now.of = r ? 2 * r->what.digest.bytes : 0;
         failures_.describe(now);
-        now.differences = differences_;
+        now.differences = divergence_.differences();
         if (sender_)
             for (auto const& p : sender_->queue().places())
                 now.sends.push_back(
@@ -584,10 +577,11 @@ private:
         if (schedule_.taken(maker_->made())) cut_log();
         if (is_replacing_) early_.ask(compaction_need::trim);
         if (machine_.traits().is_comparable()) {
-            saved_ = maker_->report(machine_.traits());
-            pump_.step([&](auto& core, auto&) { core.saved(saved_); });
+            auto const state = maker_->report(machine_.traits());
+            divergence_.on_saved(state);
+            pump_.step([&](auto& core, auto&) { core.saved(state); });
             if (pump_.raft()->current_role() == role::leader)
-                compare(pump_.raft()->self().id, saved_);
+                divergence_.compare_own(pump_.raft()->self().id, says_);
         }
         auto const report = newest_report(now - maker_->since());
         early_.on_saved(now, report.took);
@@ -952,12 +946,10 @@ private:
     snapshot_readers<Policies> readers_;
     core::on_demand<in_place_load> load_;
     snapshot_waiters callers_;
-    std::vector<parcel> chunks_;                ///< of this batch
-    std::optional<instant> rests_since_;        ///< the machine, at a point
-    messages::state_report saved_;              ///< of the newest snapshot that was made here
-    core::on_demand<state_comparison> states_;  ///< while this node leads
+    std::vector<parcel> chunks_;          ///< of this batch
+    std::optional<instant> rests_since_;  ///< the machine, at a point
+    divergence_monitor divergence_;
     snapshot_failures failures_;
-    std::uint64_t differences_ = 0;
     snapshot_rejections rejections_;
     bool is_stopped_ = false;
     bool has_untyped_snapshot_ = false;
