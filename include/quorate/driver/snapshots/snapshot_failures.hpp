@@ -66,10 +66,10 @@ public:
     [[gnu::cold]] static std::string notice_of(core::slow_receiver const& slow) {
         auto const took = std::max<std::uint64_t>(1, whole_seconds(slow.took));
         return codecs::concat({"node ", slow.who.id.value,
-                               " is receiving a snapshot too slowly, so the log is compacted "
-                               "without waiting for it: it gets ",
-                               slow.done / took, " bytes/s and needs ", slow.of / took,
-                               "; retrying in ", whole_seconds(slow.pause),
+                               " is receiving a snapshot too slowly, so the log is compacted ",
+                               "without waiting for it: it gets ", slow.done / took,
+                               " bytes/s and needs ", slow.of / took, "; retrying in ",
+                               whole_seconds(slow.pause),
                                " s; if this recurs, check that node's network and disk"});
     }
 

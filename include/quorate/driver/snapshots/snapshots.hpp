@@ -22,9 +22,11 @@
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/rules_of.hpp>
+#include <quorate/driver/snapshots/compaction_facts.hpp>
+#include <quorate/driver/snapshots/compaction_strategy.hpp>
 #include <quorate/driver/snapshots/copy_cost.hpp>
+#include <quorate/driver/snapshots/database_compaction.hpp>
 #include <quorate/driver/snapshots/divergence_monitor.hpp>
-#include <quorate/driver/snapshots/early_compaction.hpp>
 #include <quorate/driver/snapshots/in_place_load.hpp>
 #include <quorate/driver/snapshots/log_retention.hpp>
 #include <quorate/driver/snapshots/pause_warning.hpp>
@@ -38,7 +40,6 @@
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/snapshots/snapshot_space.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
-#include <quorate/driver/snapshots/sync_schedule.hpp>
 #include <quorate/driver/store_history.hpp>
 #include <quorate/driver/waiters/snapshot_waiters.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
@@ -84,21 +85,10 @@ public:
           is_separate_{driver::has_separate_snapshots(options)},
           history_{make_history(options, machine.traits())},
           shelf_{std::move(options.snapshots)},
-          // The entries of a witness are small, and its snapshots are empty.
-          schedule_{options.witness ? options.snapshot_log_bytes / 32 + 1
-                                    : options.snapshot_log_bytes},
+          compaction_{choose_strategy()},
           space_{options.core.election_timeout},
           receiver_{shelf_, options.witness} {
         if (history()) shelf_.attach(*history_);
-        if constexpr (!is_hosted)
-            retention_ = shelf_.use([&](auto const& store) {
-                return log_retention::of<typename Policies::log_store>(store,
-                                                                       machine.traits().is_durable);
-            });
-        if ((is_hosted || options.snapshots_on_demand) && machine.hosted().syncs()) {
-            database_.get_or_make(options.snapshot_log_bytes);
-            schedule_ = snapshot_schedule{std::uint64_t{1} << 60U};  // only on request
-        }
     }
 
     /// Loads the machine, after the log is opened and on the same thread. The snapshots of
@@ -109,7 +99,8 @@ public:
             auto bad = shelf_.restore(log, machine_.hosted(), progress, options_.replace_data);
             // No later save compares a database's shared files with this snapshot.
             auto const& newest = shelf_.restored().newest;
-            if (!bad && database_ && machine_.traits().linking && newest.at.index) {
+            if (!bad && !compaction_.has_regular_snapshots() && machine_.traits().linking &&
+                newest.at.index) {
                 bad = shelf_.verify(newest, progress, true);
                 if (bad.code == errc::store_corrupt) return shared_damage(bad.text);
             }
@@ -120,11 +111,12 @@ public:
     char const* files_warning() const { return files_warning_; }
     /// Null unless the machine has a store of its own, and the node a directory.
     store_history* history() const { return !is_hosted && history_ ? &*history_ : nullptr; }
-    bool keeps_log() const { return !is_hosted && !database_ && retention_.keeps_log(); }
+    bool keeps_log() const { return !is_hosted && compaction_.regular().retention().keeps_log(); }
     /// Warns if not.
     bool may_replace_log() {
-        if (!retention_.may_replace_log()) warn_of_kept_log();
-        return retention_.may_replace_log();
+        bool const may = compaction_.regular().retention().may_replace_log();
+        if (!may) warn_of_kept_log();
+        return may;
     }
     /// See snapshot_shelf.
     std::optional<log_base> const& anew() const { return shelf_.anew(); }
@@ -137,11 +129,9 @@ public:
     /// machine has come by itself, if it was not loaded.
     std::pair<snapshot_id, log_index> begin(recovered_log const& log) {
         auto const& [newest, older] = shelf_.restored();
-        schedule_.begin(newest, older);
-        schedule_.found_log(log.bytes, log.last, shelf_.held());
-        // Who needs what was cut off gets a snapshot, so there must be one.
-        if (!database_ && log.base.index && !newest.at.index) schedule_.hurry();
-        if (!database_ && shelf_.has_found_damage()) schedule_.ask();
+        schedule().begin(newest, older);
+        schedule().found_log(log.bytes, log.last, shelf_.held());
+        compaction_.start(log.base.index, shelf_.has_found_damage());
         if (history() && history_->is_refuted())
             report_difference(newest.at.index,
                               "a snapshot of this node has loaded with another state_digest, and "
@@ -183,11 +173,11 @@ public:
         head.chunk_bytes = chunk_bytes();
         head.payload_bytes = machine_.past().payload_bytes;
         maker_.get_or_make(shelf_, traits.freezes)
-            .begin(std::move(head), pump_.now(), database_ ? snapshot_id{} : schedule_.newest());
+            .begin(std::move(head), pump_.now(), compaction_.predecessor());
         machine_.rest(maker_->uses_machine());
     }
     snapshot_maker<Policies>& maker() { return *maker_; }
-    void start_from(snapshot_id const& only) { schedule_.begin(only, {}); }
+    void start_from(snapshot_id const& only) { schedule().begin(only, {}); }
 
     /// How far the state of the machine has really come.
     log_index applied() const { return is_loading() ? load_->applied() : machine_.applied(); }
@@ -198,8 +188,8 @@ public:
         if (r.need != compaction_need::none) return compact_early(r.need);
         if (why_not) return complete(r.op, why_not, snapshot_report{});
         callers_.add({std::move(r.op), r.id});
-        if (space_.is_save_refused()) schedule_.end_pause();  // another refusal costs nothing
-        schedule_.ask();
+        if (space_.is_save_refused()) schedule().end_pause();  // another refusal costs nothing
+        schedule().ask();
     }
     void on(requests::lend& r, error_code const& why_not) {
         if (options_.witness)
@@ -238,39 +228,23 @@ public:
     /// Call it before `settle` if the disk is measured.
     void reserve_from(space_monitor& disk) { space_.attach(disk); }
     void compact_early(compaction_need need) {
-        if (database_) return database_->schedule.ask(need);
-        if (keeps_log()) return compaction_need::trim < need ? warn_of_kept_log() : void();
-        early_.ask(need);
+        if (keeps_log() && compaction_need::trim < need) warn_of_kept_log();
+        compaction_.ask(need);
     }
     /// Call it before `settle` if the log has a limit.
     void bound_log(log_quota log) {
-        if (database_) return database_->schedule.set_log(log);
-        if (keeps_log()) return log.is_nearly_reached() ? warn_of_kept_log() : void();
-        schedule_.bound_log(log.limit);
-        if (!is_at_work() || !log.is_nearly_reached()) return;
-        // While the machine lags, each snapshot would delay it and free next to nothing.
-        bool const lags = machine_.applied() < pump_.raft()->stable_index();
-        early_.ask(lags ? compaction_need::trim : compaction_need::forced);
-        // A member that receives a snapshot slowly must not stop the writes.
-        if (!log.is_reached()) return;
-        if (schedule_.end_sending_pause(pump_.now()) || pump_.raft()->base().index < cut_to())
-            leave_slowest();
+        compaction_.set_log_limit(log);
+        if (!log.is_nearly_reached()) return;
+        if (keeps_log()) warn_of_kept_log();
+        if (is_at_work() && compaction_.on_log_nearly_full(log, progress())) leave_slowest();
     }
     /// The bytes of the snapshots that will be deleted after use.
     std::uint64_t temporary_bytes() const { return space_.copies(); }
     /// Of the snapshot that is being saved.
     std::uint64_t bytes_saved() const { return maker_ ? maker_->bytes_saved() : 0; }
     bool is_receiving() const { return receiver_.wanted().has_value(); }
-    /// The disk space that snapshots will still take, if the state grows as fast as the log.
     std::uint64_t bytes_needed() const {
-        if (database_ || is_replacing_) return state_bytes();
-        if (!receiver_.is_tidy(kept())) return 0;  // an old one is being removed
-        auto const next =
-            schedule_.newest().digest.bytes + schedule_.new_bytes(machine_.applied_bytes());
-        if (!is_saving()) return next;
-        auto const covered =
-            maker_->is_verifying() ? schedule_.older().digest.bytes : maker_->bytes_saved();
-        return next - std::min(next, covered);
+        return compaction_.bytes_needed(activity(), machine_.applied_bytes());
     }
 
     // ---- in each batch that is not routine, before the disk and the machine get their work
@@ -304,12 +278,12 @@ public:
             });
         // A member that receives a snapshot may have kept the log from being cut.
         bool const is_held = raft.base().index < cut_to();
-        if (schedule_.is_held_too_long(is_held, machine_.applied_bytes())) leave_slowest();
+        if (schedule().is_held_too_long(is_held, machine_.applied_bytes())) leave_slowest();
         if (is_held) cut_log();
-        schedule_.applied(machine_.applied(), raft.last_index());
+        schedule().applied(machine_.applied(), raft.last_index());
         if (sender_) sender_->expire(pump_.now());
-        if (is_hosted || database_) drop_outdated_fetch();
-        if (database_) settle_database();
+        if (auto* const database = compaction_.database()) settle_database(*database);
+        else if (is_hosted) drop_outdated_fetch();
         replace_untyped_snapshot();
         pass_missed_point();
         take_early_step();
@@ -322,15 +296,11 @@ public:
     /// After `settle`: how many more bytes the machine can apply before there is work here, unless
     /// `begin` starts a job or the machine reaches a point.
     std::uint64_t idle_bytes() const {
-        if (!is_at_work() || database_ || is_replacing_ || early_.is_asked()) return 0;
-        if (is_busy() || is_saving() || is_receiving() || is_due() || rests_since_) return 0;
-        if ((sender_ && !sender_->is_idle(pump_.now())) || readers_.is_lending()) return 0;
-        auto const& raft = *pump_.raft();
-        if (schedule_.is_replaying() || !schedule_.may_begin(pump_.now()) ||
-            raft.base().index < schedule_.cut_to() ||
-            raft.stable_index() < schedule_.newest().at.index || deadline() != instant::max())
-            return 0;
-        return schedule_.bytes_until_due(machine_.applied_bytes(), machine_.has_points());
+        if (!is_at_work()) return 0;
+        auto const bytes = compaction_.idle_bytes(progress(), machine_.has_points());
+        if (bytes == 0 || is_busy() || is_saving() || is_receiving() || is_due()) return 0;
+        if (rests_since_ || is_sending() || readers_.is_lending()) return 0;
+        return deadline() == instant::max() ? bytes : 0;
     }
 
     // ---- jobs
@@ -341,11 +311,12 @@ public:
         if (which == lane::fetch) return begin_fetch_job();
         if (which == lane::send) return begin_send_job();
         if (which == lane::lend)
-            return readers_.begin(shelf_, schedule_.newest(), check_rate(), pump_.now());
+            return readers_.begin(shelf_, schedule().newest(), check_rate(), pump_.now());
         if (is_loading()) return load_->begin(pump_.raft()->stable_index());
         if (!is_hosted && is_saving() && !pump_.raft()->last_index()) return begin_import_job();
         if (is_syncing()) return false;
-        if (database_ && begin_sync()) return true;
+        if (auto* const database = compaction_.database(); database && begin_sync(*database))
+            return true;
         // On a slow disk the old ones would come to be many otherwise.
         if (!is_saving() && is_due() && receiver_.is_tidy(kept())) begin_snapshot();
         return maker_ && maker_->start_job();
@@ -358,9 +329,7 @@ public:
         return which == lane::save && !is_syncing() && maker_->handles_whole_state() &&
                has_large_state();
     }
-    bool has_large_state() const {
-        return database_ ? chunk_bytes() < state_bytes() : 1 < schedule_.newest().digest.chunks;
-    }
+    bool has_large_state() const { return compaction_.has_large_state(chunk_bytes()); }
     /// Of the job that has just begun, until its `end`; null if that lane never calls the machine.
     work_progress const* progress_of(lane which) const {
         static constexpr work_progress unknown;
@@ -400,31 +369,53 @@ public:
     }
     instant deadline() const {
         auto at = sender_ ? sender_->deadline() : instant::max();
-        // At rest no heartbeat starts the batch in which a postponed snapshot would begin.
         if constexpr (can_rest<Policies>) {
-            auto const retry_at = schedule_.not_before();
-            if (pump_.now() < retry_at && schedule_.is_due(machine_.applied_bytes(), retry_at))
-                at = std::min(at, retry_at);
-            if (early_.is_asked() && pump_.now() < retry_at) at = std::min(at, retry_at);
-            at = std::min(at, early_.deadline(pump_.now()));
+            at = std::min(at, compaction_.postponed_until(pump_.now(), machine_.applied_bytes()));
             at = std::min(at, space_.deadline(pump_.now()));
-            at = std::min(at, readers_.deadline(schedule_.newest(), pump_.now()));
+            at = std::min(at, readers_.deadline(schedule().newest(), pump_.now()));
         }
-        if (database_)
-            for (instant const due :
-                 {database_->snapshot_until, database_->removal_at, failure_expiry()})
-                if (pump_.now() < due) at = std::min(at, due);
+        if (auto const* database = compaction_.database())
+            at = std::min(at, database->deadline(pump_.now(), failure_expiry()));
         return at;
     }
     void release_memory() {
         shelf_.end_start();
         if (!is_saving()) maker_.reset();
-        if (sender_ && sender_->is_idle(pump_.now())) sender_.reset();
+        if (!is_sending()) sender_.reset();
         readers_.release_memory();
         callers_.release_memory();
     }
 
 private:
+    [[gnu::cold]] compaction_strategy choose_strategy() {
+        auto const& traits = machine_.traits();
+        auto const log_bytes = options_.snapshot_log_bytes;
+        if ((is_hosted || options_.snapshots_on_demand) && machine_.hosted().syncs())
+            return compaction_strategy{database_compaction::settings{
+                log_bytes, options_.core.election_timeout, is_hosted, traits.linking != nullptr}};
+        log_retention retention;
+        if constexpr (!is_hosted)
+            retention = shelf_.use([&](auto const& store) {
+                return log_retention::of<typename Policies::log_store>(store, traits.is_durable);
+            });
+        // The entries of a witness are small, and its snapshots are empty.
+        return {options_.witness ? log_bytes / 32 + 1 : log_bytes, retention};
+    }
+    snapshot_schedule& schedule() { return compaction_.schedule(); }
+    snapshot_schedule const& schedule() const { return compaction_.schedule(); }
+    log_progress progress() const {
+        auto const& raft = *pump_.raft();
+        return {pump_.now(), raft.base().index, raft.stable_index(), machine_.applied(),
+                machine_.applied_bytes()};
+    }
+    snapshot_activity activity() const {
+        return {is_saving(), maker_ && maker_->is_verifying(), bytes_saved(),
+                receiver_.is_tidy(kept())};
+    }
+    kept_snapshots kept() const {
+        return compaction_.kept(pump_.raft()->stable_index(), is_saving());
+    }
+    bool is_sending() const { return sender_ && !sender_->is_idle(pump_.now()); }
     static constexpr std::uint32_t chunk_bytes() {
         using store = typename Policies::snapshot_store;
         if constexpr (requires { store::chunk_bytes; }) return store::chunk_bytes;
@@ -433,7 +424,8 @@ private:
     void set_queued(lane which, bool is_queued) {
         if (which == lane::fetch) is_fetch_queued_ = is_queued;
         if (which == lane::send) is_send_queued_ = is_queued;
-        if (which == lane::save && database_) database_->is_queued = is_queued;
+        if (which == lane::save && compaction_.database())
+            compaction_.database()->set_queued(is_queued);
     }
     /// A transfer that waits for other groups has not stalled (rule: waiting-is-not-a-timeout).
     void note_queues() {
@@ -447,21 +439,23 @@ private:
     bool is_due() const {
         if (waits_for_space()) return false;
         return machine_.is_at_point() ||
-               schedule_.is_due(machine_.applied_bytes(), pump_.now(), machine_.has_points());
+               schedule().is_due(machine_.applied_bytes(), pump_.now(), machine_.has_points());
     }
     /// The machine rests at a point until its state is being saved. It does not wait for another
     /// snapshot, a disk that is full, or one that lags: then this point has no snapshot here.
     void pass_missed_point() {
-        machine_.save_each(schedule_.spacing());
+        machine_.save_each(schedule().spacing());
         if (!machine_.is_at_point()) return void(rests_since_.reset());
         if (!rests_since_) rests_since_ = pump_.now();
         bool const is_late = *rests_since_ + options_.core.heartbeat_interval <= pump_.now();
-        if (!is_late && !is_saving() && !waits_for_space() && schedule_.may_begin(pump_.now()) &&
+        if (!is_late && !is_saving() && !waits_for_space() && schedule().may_begin(pump_.now()) &&
             receiver_.is_tidy(kept()))
             return;
         machine_.pass_point();
     }
-    bool is_comparable() const { return machine_.traits().is_comparable() && !database_; }
+    bool is_comparable() const {
+        return machine_.traits().is_comparable() && compaction_.has_regular_snapshots();
+    }
     void report_difference(log_index at, std::string const& text) {
         divergence_.report(at, text, says_);
     }
@@ -493,23 +487,13 @@ private:
         return true;
     }
 
-    /// None as long as the disk may still hold a log that needs an older snapshot: the newest one
-    /// took the place of that log, and this is not durable yet.
-    kept_snapshots kept() const {
-        // The snapshot that is being saved may be of the very entry that was synced.
-        if (database_ && !schedule_.newest().at.index)
-            return {{is_saving() ? log_id{} : database_->schedule.synced(), {}}, {}};
-        bool const is_stored = schedule_.newest().at.index <= pump_.raft()->stable_index();
-        return is_stored ? kept_snapshots{schedule_.newest(), schedule_.older()} : kept_snapshots{};
-    }
     std::uint64_t check_rate() const {
         return machine_.traits().linking ? options_.check_bytes_per_second : 0;
     }
     /// This snapshot cannot be read (rule: damaged-snapshot-is-replaced).
     void lose(std::pair<snapshot_id, failure> const& unreadable) {
         auto const& [what, bad] = unreadable;
-        if (database_ && what != schedule_.newest()) return;  // it was deleted on purpose
-        if (!bad || bad.code == errc::store_shortage || !schedule_.lose(what)) return;
+        if (!bad || bad.code == errc::store_shortage || !compaction_.lose(what)) return;
         if (machine_.traits().linking &&
             (bad.code == errc::store_corrupt || bad.code == errc::store_io))
             return pump_.fail(shared_damage(bad.text));
@@ -520,8 +504,8 @@ private:
     void show() {
         auto const& r = receiver_.wanted();
         snapshot_status now;
-        now.newest = schedule_.newest().at.index;
-        now.bytes = state_bytes();
+        now.newest = schedule().newest().at.index;
+        now.bytes = compaction_.state_bytes();
         now.saved = bytes_saved();
         now.from = r ? r->from.id : node_id{};
         now.done = receiver_.done();
@@ -546,36 +530,35 @@ private:
         if (machine_.is_busy() || raft.stable_index() < at || receiver_.removes_uninstalled() ||
             receiver_.is_guarding())
             return;
-        bool const is_short = is_hosted && !database_ && space_.would_be_low(bytes_needed());
+        bool const is_short = is_hosted && space_.would_be_low(bytes_needed());
         auto const room =
-            schedule_.newest().at.index < at ? reserve_save() : snapshot_space::verdict{};
+            schedule().newest().at.index < at ? reserve_save() : snapshot_space::verdict{};
         machine_.pass_point();
-        if (room.must_wait) return schedule_.hurry();
-        if (schedule_.begun(machine_.applied_bytes())) callers_.on_begun();
+        if (room.must_wait) return schedule().hurry();
+        if (schedule().begun(machine_.applied_bytes())) callers_.on_begun();
         if (room.missing != 0) {
             fail_save(lack_of_space(room.missing));
             return show();
         }
-        keep_snapshot();
-        if (at <= schedule_.newest().at.index) {
-            schedule_.taken(schedule_.newest());  // only marks have come
+        compaction_.hold_snapshot(pump_.now());
+        if (at <= schedule().newest().at.index) {
+            schedule().taken(schedule().newest());  // only marks have come
             return callers_.on_ended(errc::ok, newest_report({}));
         }
         begin_saving(raft.base_at(at), network_.cluster());
         maker_->limit_to(room.bytes_max);
-        if (is_short && !machine_.traits().linking) is_replacing_ = true;
+        compaction_.on_save_begun(is_short && !machine_.traits().linking);
     }
     void end_snapshot() {
         bool const is_over = maker_->end_job();
         machine_.rest(maker_->uses_machine());
         if (!is_over || !pump_.raft()->last_index()) return;
-        keep_snapshot();
+        compaction_.hold_snapshot(pump_.now());
         auto const now = pump_.now();
         lose(maker_->take_damage());  // it must not count when the log is cut
         if (auto const bad = maker_->take_failure()) return fail_save(bad);
         failures_.clear();
-        if (schedule_.taken(maker_->made())) cut_log();
-        if (is_replacing_) early_.ask(compaction_need::trim);
+        if (schedule().taken(maker_->made())) cut_log();
         if (machine_.traits().is_comparable()) {
             auto const state = maker_->report(machine_.traits());
             divergence_.on_saved(state);
@@ -584,7 +567,7 @@ private:
                 divergence_.compare_own(pump_.raft()->self().id, says_);
         }
         auto const report = newest_report(now - maker_->since());
-        early_.on_saved(now, report.took);
+        compaction_.on_saved(now, report.took);
         says_.tell(events::snapshot_made{report});
         warn_of_pause();
         callers_.on_ended(errc::ok, report);
@@ -599,13 +582,13 @@ private:
     }
     [[gnu::cold]] void fail_save(failure const& bad) {
         failures_.count_failed_save(bad.code);
-        schedule_.failed(pump_.now());
+        schedule().failed(pump_.now());
         bool const is_full = bad.code == errc::store_full;
         if (is_full) receiver_.make_room();
         callers_.on_ended(bad.code, {}, is_full ? bad.text.c_str() : "");
         if (!pump_.works()) return;
         says_.warn(
-            failures_.on_failed("no snapshot was made: ", bad, pump_.now(), schedule_.pause()));
+            failures_.on_failed("no snapshot was made: ", bad, pump_.now(), schedule().pause()));
     }
     [[gnu::cold]] void fail_transfer(failure const& bad) {
         // The leader offers one all the while, and the core takes it after this time.
@@ -621,23 +604,15 @@ private:
     void replace_untyped_snapshot() {
         if (!machine_.traits().state || machine_.is_busy()) return;
         if (!records_state_types(machine_.traits(), machine_.past().era.level))
-            has_untyped_snapshot_ = schedule_.newest().at.index || is_saving();
-        else if (std::exchange(has_untyped_snapshot_, false)) schedule_.ask();
+            has_untyped_snapshot_ = schedule().newest().at.index || is_saving();
+        else if (std::exchange(has_untyped_snapshot_, false)) schedule().ask();
     }
     void take_early_step() {
-        if (!early_.is_asked() || is_saving() || is_loading() || is_due() ||
-            !schedule_.may_begin(pump_.now()))
-            return;
-        auto const& newest = schedule_.newest();
-        auto const step = early_.next({.keeps_only_newest = schedule_.keeps_only_newest(),
-                                       .is_held = pump_.raft()->base().index < newest.at.index,
-                                       .has_new_entries = newest.at.index < machine_.applied(),
-                                       .new_bytes = schedule_.new_bytes(machine_.applied_bytes()),
-                                       .state_bytes = newest.digest.bytes},
-                                      pump_.now());
-        if (step == early_compaction::step::save) schedule_.hurry();
-        if (step == early_compaction::step::verify)
-            maker_.get_or_make(shelf_, machine_.traits().freezes).begin_verifying(newest);
+        auto& regular = compaction_.regular();
+        if (!regular.has_early_step() || is_saving() || is_loading() || is_due()) return;
+        if (regular.take_early_step(schedule(), progress()))
+            maker_.get_or_make(shelf_, machine_.traits().freezes)
+                .begin_verifying(schedule().newest());
     }
     /// The log relies only on a snapshot that is intact (rule: damaged-snapshot-is-replaced).
     void end_verifying() {
@@ -645,14 +620,14 @@ private:
         auto const read = maker_->take_damage();
         if (!is_at_work()) return;  // the reading may have ended early
         if (read.second) {
-            schedule_.failed(pump_.now());
+            schedule().failed(pump_.now());
             return lose(read);
         }
-        schedule_.keep_only(read.first);
+        schedule().keep_only(read.first);
         cut_log();
     }
     snapshot_report newest_report(duration took) const {
-        auto const& newest = schedule_.newest();
+        auto const& newest = schedule().newest();
         return {newest.at, newest.digest.bytes, took};
     }
     /// Who is left alone gets no answer. So it begins anew when it is offered a snapshot again. Nor
@@ -667,7 +642,7 @@ private:
         auto const from = pump_.raft()->progress_of(m.from);
         if (from && from->left_alone) return;
         auto const until = sender_.get_or_make(shelf_, options_).take(m, pump_.now());
-        schedule_.sends(request.snapshot, until);
+        schedule().sends(request.snapshot, until);
     }
     /// An older sender drops the chunks that its queue refuses, so its window must not grow.
     void take_chunk(parcel&& p) {
@@ -680,18 +655,14 @@ private:
             pump_.step([&](auto& core, auto&) { return core.leave_slowest(pump_.now()); });
         if (slow) says_.notice(snapshot_failures::notice_of(*slow));
     }
-    /// A machine that keeps its state itself may lag behind the snapshots at a start. The log stays
-    /// as long as it needs that.
-    log_index cut_to() const {
-        auto const upto = schedule_.cut_to();
-        return !database_ && !keeps_log() && upto <= machine_.applied() ? upto : log_index{};
-    }
+    log_index cut_to() const { return compaction_.compaction_index(machine_.applied()); }
     void warn_of_kept_log() {
-        if (!is_hosted && retention_.take_warning()) says_.warn(log_retention::warning);
+        if (!is_hosted && compaction_.regular().retention().take_warning())
+            says_.warn(log_retention::warning);
     }
     void cut_log() {
         pump_.step([&](auto& core, auto& effects) {
-            core.snapshot_taken(schedule_.newest(), cut_to(), pump_.now(), effects);
+            core.snapshot_taken(schedule().newest(), cut_to(), pump_.now(), effects);
         });
     }
 
@@ -701,8 +672,9 @@ private:
         // Nobody knows beforehand which files can be linked, so such a save is only limited.
         auto const bytes = machine_.traits().linking ? 0 : bytes_needed();
         // A host's reserve covers its small regular snapshots.
-        if (is_hosted && !database_ && space_.is_small(bytes)) return {};
-        return space_.reserve_save(bytes, !database_, pump_.now());
+        bool const is_regular = compaction_.has_regular_snapshots();
+        if (is_hosted && is_regular && space_.is_small(bytes)) return {};
+        return space_.reserve_save(bytes, is_regular, pump_.now());
     }
     [[gnu::cold]] bool begin_import_job() {
         auto const room = space_.reserve_import();
@@ -713,7 +685,7 @@ private:
     snapshot_space::transfer remaining_transfer(std::uint64_t bytes, std::uint64_t done) const {
         auto const& traits = machine_.traits();
         copy_target const to{.is_new_replica = !pump_.raft()->last_index(),
-                             .state_bytes = state_bytes(),
+                             .state_bytes = compaction_.state_bytes(),
                              .is_durable = traits.is_durable,
                              .shares_files = traits.linking != nullptr,
                              .loads_in_place = traits.loads_in_place,
@@ -752,21 +724,14 @@ private:
         if (was_guarding && !receiver_.has_machine()) return pump_.fail(std::move(bad));
         fail_transfer(bad);
     }
-    /// A backup or a member may still read old snapshots.
-    void count_database_copies() {
-        auto copies = bytes_saved() + schedule_.newest().digest.bytes +
-                      std::min(receiver_.open_bytes(), receiver_.done());
-        if (!schedule_.keeps_only_newest()) copies += schedule_.older().digest.bytes;
-        space_.set_copies(receiver_.is_tidy(kept()) ? copies + receiver_.unremoved_bytes()
-                                                    : std::max(copies, space_.copies()));
-    }
-    void count_replaced_snapshot() {
-        bool const is_sent = receiver_.has_unremoved() && sender_ && !sender_->is_idle(pump_.now());
-        is_replacing_ = is_saving() || is_sent || !receiver_.is_tidy(kept()) ||
-                        (early_.is_asked() && !schedule_.keeps_only_newest());
-        auto copies = is_replacing_ ? state_bytes() : 0;
-        if (is_saving() && !maker_->is_verifying()) copies = std::min(copies, bytes_saved());
-        space_.set_copies(copies);
+    void count_copies() {
+        auto const now = activity();
+        unlisted_snapshots const others{
+            .received_bytes = std::min(receiver_.open_bytes(), receiver_.done()),
+            .unremoved_bytes = now.is_tidy ? receiver_.unremoved_bytes() : 0,
+            .is_sent = receiver_.has_unremoved() && is_sending(),
+            .last_count = space_.copies()};
+        space_.set_copies(compaction_.count_copies(now, others));
     }
     void update_reservations() {
         if (is_saving()) {
@@ -776,9 +741,7 @@ private:
             space_.on_save_ended();
         }
         auto const bytes = receiver_.open_bytes();
-        if (database_ && !machine_.traits().linking) count_database_copies();
-        if constexpr (is_hosted)
-            if (is_replacing_) count_replaced_snapshot();
+        if (compaction_.has_copies()) count_copies();
         if (receiver_.is_finishing()) return;
         if (bytes == 0) return space_.on_transfer_ended();
         auto const rest = remaining_transfer(bytes, receiver_.done());
@@ -793,48 +756,33 @@ private:
 
     // ---- a database that takes the place of regular snapshots (rule: sync-precedes-compaction)
 
-    bool is_syncing() const { return database_ && database_->is_syncing; }
-    std::uint64_t state_bytes() const {
-        auto const& newest = schedule_.newest();
-        return database_ && !newest.at.index ? database_->schedule.state_bytes()
-                                             : newest.digest.bytes;
+    bool is_syncing() const {
+        return compaction_.database() && compaction_.database()->is_syncing();
     }
-    /// A backup asks for its snapshot in one call, and opens it in the next.
-    void keep_snapshot() {
-        if (database_) database_->snapshot_until = pump_.now() + options_.core.election_timeout;
-    }
-    bool begin_sync() {
-        auto const& raft = *pump_.raft();
-        auto const at = machine_.applied();
-        auto& syncs = database_->schedule;
-        // An importer has not committed entry 1, and a deferred `apply` has the machine to itself.
+    bool begin_sync(database_compaction& database) {
+        // A deferred `apply` has the machine to itself.
         bool const defers = machine_.traits().defers;
-        if ((!is_hosted && at <= log_index{1}) || (defers && machine_.is_busy())) return false;
+        if (defers && machine_.is_busy()) return false;
         // A loaded machine may be committed after this sync, and be older.
-        if (is_saving() || is_due() || receiver_.has_machine() || raft.stable_index() < at ||
-            !syncs.is_due(at, machine_.applied_bytes(), schedule_.newest().at.index))
-            return false;
-        syncs.begun({*raft.state().log.term_at(at), at}, machine_.applied_bytes());
+        if (is_saving() || is_due() || receiver_.has_machine()) return false;
+        if (!database.is_sync_due(schedule(), progress())) return false;
+        auto const at = machine_.applied();
+        database.begin_sync({*pump_.raft()->state().log.term_at(at), at}, machine_.applied_bytes());
         machine_.rest(defers);
-        return database_->is_syncing = true;
+        return true;
     }
-    /// Blocks.
     void run_sync() {
-        database_->failed =
-            call_machine([] { return "synced its database"; },
-                         [this] { database_->state_bytes = machine_.hosted().sync_commits(); });
-        if constexpr (is_hosted)
-            if (!database_->failed && !std::exchange(database_->is_directory_synced, true))
-                database_->failed = guarded("the file policy", [this] {
-                    return Policies::sync_machine_directories(options_);
-                });
+        compaction_.database()->run_sync(machine_.hosted(), [&] {
+            if constexpr (!is_hosted) return failure{};
+            else
+                return guarded("the file policy",
+                               [&] { return Policies::sync_machine_directories(options_); });
+        });
     }
-    /// After a failed sync, a later one would not prove anything (rule: failed-sync-is-final).
     void end_sync() {
-        database_->is_syncing = false;
+        auto bad = compaction_.database()->end_sync();
         machine_.rest(false);
-        if (!database_->failed) database_->schedule.ended(database_->state_bytes);
-        else if (is_at_work()) pump_.fail(std::move(database_->failed));
+        if (bad && is_at_work()) pump_.fail(std::move(bad));
     }
     /// The log has overtaken the transfer, so nothing would repeat a lost request, and the replica
     /// would count as lagging for ever. A database would commit a state that its log may not reach.
@@ -845,55 +793,28 @@ private:
     core::member_needs needs_of_members() {
         return pump_.step([&](auto& core, auto&) { return core.needs_of_members(pump_.now()); });
     }
-    void settle_database() {
-        if (!is_hosted)
-            database_->schedule.bound_held_entries(pump_.raft()->base().index,
-                                                   machine_.applied_bytes());
-        if (auto const& r = receiver_.wanted()) database_->schedule.on_fetch(r->what.at.index);
-        if (pump_.has_stranded_member()) database_->schedule.ask(compaction_need::soon);
-        compact_to_sync(needs_of_members());
-        save_for(needs_of_members());  // the compaction may have changed them
+    void settle_database(database_compaction& database) {
+        drop_outdated_fetch();
+        auto const& fetch = receiver_.wanted();
+        database.observe(progress(), fetch ? fetch->what.at.index : log_index{},
+                         pump_.has_stranded_member());
+        auto const members = needs_of_members();
+        bool const has_receiver = sender_ && !sender_->queue().places().empty();
+        auto const next = database.compact(schedule(), progress(), members,
+                                           {has_receiver, readers_.is_lending()});
+        if (next.leaves_slowest) leave_slowest();
+        pump_.step([&](auto& core, auto& effects) {
+            if (!schedule().newest().at.index) core.forget_snapshot(compaction_.state_bytes());
+            core.machine_synced(next.compact_to, effects);
+        });
+        auto const remaining = needs_of_members();  // the compaction may have changed them
+        if (database.save_for(remaining, schedule(), activity(), waits_for_space()))
+            pump_.step([](auto& core, auto&) { core.note_saving(); });
         if (failure_expiry() <= pump_.now() && !is_saving() && !is_receiving()) failures_.clear();
-        auto& removal_at = database_->removal_at;
-        if (removal_at <= pump_.now()) receiver_.tidy();
-        if (!receiver_.has_unremoved()) removal_at = instant::max();
-        else removal_at = std::min(removal_at, pump_.now() + 3 * options_.core.election_timeout);
+        if (database.take_removal(receiver_.has_unremoved(), pump_.now())) receiver_.tidy();
     }
     /// No regular snapshot clears a failure from the status, so it goes if nobody has tried again.
     instant failure_expiry() const { return failures_.overdue_at(options_.core.election_timeout); }
-    /// Unlike a caller's snapshot, this one does not wait until the log that was found at the start
-    /// is applied. Committing those entries may need the very member that waits for it.
-    void save_for(core::member_needs const& members) {
-        bool const is_needed = members.wants_snapshot && !schedule_.newest().at.index;
-        schedule_.set_needed(is_needed && !is_saving());
-        if (!is_needed) return;
-        auto const saved = bytes_saved();
-        if (std::exchange(database_->saved_bytes, saved) < saved || database_->is_queued ||
-            waits_for_space())
-            pump_.step([](auto& core, auto&) { core.note_saving(); });
-    }
-    /// Also gives up the snapshot, once a sync covers it and nobody needs it.
-    void compact_to_sync(core::member_needs const& members) {
-        auto& syncs = database_->schedule;
-        auto const base = pump_.raft()->base().index;
-        bool const is_sent =
-            members.wants_snapshot || (sender_ && !sender_->queue().places().empty());
-        bool const must_leave = syncs.must_leave_members(base, members);
-        if (must_leave) leave_slowest();
-        bool const is_lent = pump_.now() < database_->snapshot_until || readers_.is_lending();
-        auto const newest = schedule_.newest().at.index;
-        bool const keeps = (is_sent && !must_leave && !syncs.is_held_in_vain(newest, members)) ||
-                           is_lent || syncs.synced().index < newest;
-        if (newest && !keeps) {
-            syncs.measured(schedule_.newest().digest.bytes);
-            schedule_.begin({}, {});
-        }
-        auto const upto = syncs.take_limit(base, machine_.applied(), members);
-        pump_.step([&](auto& core, auto& effects) {
-            if (!schedule_.newest().at.index) core.forget_snapshot(syncs.state_bytes());
-            core.machine_synced(upto, effects);
-        });
-    }
 
     /// The machine that was loaded goes to work, if the core says so. True if it does.
     bool install() {
@@ -916,8 +837,7 @@ private:
             machine_.replace(what.at.index, {era, head->payload_bytes});
             if (receiver_.is_guarding()) machine_.rest(false);
             receiver_.end_guard();
-            schedule_.replace(what, machine_.applied_bytes());
-            if (database_) database_->schedule.restart();
+            compaction_.on_installed(what, machine_.applied_bytes());
             space_.on_installed();
             failures_.clear();
             if (!is_in_place) says_.tell(events::snapshot_installed{what.at, from.id});
@@ -932,14 +852,18 @@ private:
     announcer_type& says_;
     node_options<Policies>& options_;
     machine_lane<Policies>& machine_;
-    char const* files_warning_;               ///< reads the options, before `shelf_` takes them
-    bool is_separate_;                        ///< likewise
-    core::on_demand<store_history> history_;  ///< likewise
+    char const* files_warning_;  ///< reads the options, before `shelf_` takes them
+    bool is_separate_;           ///< likewise
+    bool is_stopped_ = false;
+    bool has_untyped_snapshot_ = false;
+    pause_warning pause_warning_;
+    /// The lane's job waits in a host's queue. The job resets that when it starts.
+    std::atomic<bool> is_fetch_queued_{false};
+    std::atomic<bool> is_send_queued_{false};
+    core::on_demand<store_history> history_;  ///< also reads the options before `shelf_`
     snapshot_shelf<Policies> shelf_;
-    snapshot_schedule schedule_;
-    early_compaction early_;
+    compaction_strategy compaction_;
     snapshot_space space_;
-    core::on_demand<synced_database> database_;  ///< only if it replaces regular snapshots
     core::on_demand<snapshot_maker<Policies>> maker_;
     snapshot_receiver<Policies> receiver_;
     core::on_demand<snapshot_sender<Policies>> sender_;
@@ -951,16 +875,6 @@ private:
     divergence_monitor divergence_;
     snapshot_failures failures_;
     snapshot_rejections rejections_;
-    bool is_stopped_ = false;
-    bool has_untyped_snapshot_ = false;
-    /// The host is short of space, so the last snapshot is deleted as soon as the new one has been
-    /// verified. Otherwise a backup of all groups could double the used space.
-    bool is_replacing_ = false;
-    log_retention retention_;
-    pause_warning pause_warning_;
-    /// The lane's job waits in a host's queue. The job resets that when it starts.
-    std::atomic<bool> is_fetch_queued_{false};
-    std::atomic<bool> is_send_queued_{false};
 };
 
 }  // namespace quorate::inline v1::driver

@@ -4,13 +4,10 @@
 #define QUORATE_DRIVER_SNAPSHOTS_SYNC_SCHEDULE_HPP
 
 #include <algorithm>
-#include <atomic>
 #include <cstdint>
 #include <quorate/core/compaction.hpp>
 #include <quorate/driver/calls/compaction_need.hpp>
-#include <quorate/failure.hpp>
 #include <quorate/space.hpp>
-#include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 
@@ -115,23 +112,6 @@ private:
     std::uint64_t underestimate_ = 0;
     compaction_need asked_ = compaction_need::none;
     bool has_just_ended_ = false;
-};
-
-/// What a node keeps for a `syncing_machine`.
-struct synced_database {
-    explicit synced_database(std::uint64_t log_bytes) : schedule{log_bytes} {}
-
-    sync_schedule schedule;
-    bool is_syncing = false;  ///< in the lane that also saves snapshots
-    /// These three belong to the job while it runs.
-    std::uint64_t state_bytes = 0;
-    failure failed;
-    bool is_directory_synced = false;
-
-    instant snapshot_until = instant::min();  ///< the snapshot stays at least so long
-    instant removal_at = instant::max();      ///< of old snapshots that were still being read
-    std::uint64_t saved_bytes = 0;            ///< when the progress of a save was last examined
-    std::atomic<bool> is_queued{false};       ///< the job of that lane waits for other groups
 };
 
 }  // namespace quorate::inline v1::driver
