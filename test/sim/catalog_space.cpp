@@ -286,7 +286,7 @@ private:
         if (!c || c->goal || c->now.voters.size() < 3) return "has an unfinished change";
         auto const all = f_.truth(g.oracle());
         for (auto const m : c->now.voters) {
-            if (all[m.id.value].runs && !is_current(g, m.id.value))
+            if (all[m.id.value].runs && !is_current(g, m.id.value) && !lacks_room(g, m.id.value))
                 return concat({"member ", m.id.value, " lags"});
             if (all[m.id.value].is_active) continue;
             for (auto const to : f_.serving())
@@ -301,6 +301,14 @@ private:
     bool is_current(group_type& g, std::size_t n) {
         return f_.hosts.refresh(g).started(n) &&
                g.oracle().committed().value <= g.status(n).applied.value + 3;
+    }
+    /// Whether the member reports that it has no room for a snapshot, and that is true. A database
+    /// needs room for the snapshot, its loaded copy, and a part of the reserve.
+    bool lacks_room(group_type& g, std::size_t n) {
+        auto const wanted = 2 * f_.bytes_of(g.id()) + f_.plan.reserve_bytes / 2;
+        return syncing_machine<Machine> && g.started(n) &&
+               g.status(n).snapshots.failure.code == errc::store_full &&
+               f_.capacity(n) < f_.used(n) + wanted;
     }
     /// Whether the host would be far from low on space, even with five copies of the state.
     bool has_plenty_of_room(std::size_t n, std::uint64_t bytes) {
