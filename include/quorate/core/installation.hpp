@@ -8,8 +8,8 @@
 #include <quorate/core/following.hpp>
 #include <quorate/core/lease.hpp>
 #include <quorate/core/office.hpp>
-#include <quorate/core/stall.hpp>
 #include <quorate/core/snapshot_progress.hpp>
+#include <quorate/core/stall.hpp>
 #include <quorate/core/state.hpp>
 #include <quorate/core/term_history.hpp>
 #include <quorate/types.hpp>
