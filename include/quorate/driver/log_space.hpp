@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <quorate/driver/calls/compaction_need.hpp>
 #include <quorate/driver/space_monitor.hpp>
+#include <quorate/driver/stuck_log.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/message.hpp>
 #include <quorate/node/status.hpp>
@@ -22,11 +23,13 @@
 
 namespace quorate::inline v1::driver {
 
-/// Connects a replica's snapshots to the free space of its log's disk. A store may measure its own
-/// disk, share its host's measurements, or know nothing about space; this class hides the
-/// difference. Only `measure` runs outside the node's strand.
+/// Connects a replica's snapshots to the limit of its log, and to the free space of the log's disk.
+/// A store may have a limit or not. It may measure its own disk, share its host's measurements, or
+/// know nothing about space. This class hides these differences. Only `measure` runs outside the
+/// node's strand.
 template <class Store>
 class log_space {
+    static constexpr bool has_limit = log_stores::bounded_log<Store>;
     static constexpr bool measures = log_stores::measuring_log<Store>;
     static constexpr bool shares = requires(Store& store) { store.shared_space(); };
 
@@ -36,6 +39,41 @@ public:
     /// See `node_options::disk_reserve_bytes`.
     explicit log_space(std::uint64_t reserve_bytes) : monitor_{reserve_bytes} {}
 
+    /// Passes the log's limit to the snapshots. Returns true if `is_stuck` has changed.
+    template <class Snapshots, class Raft>
+    bool apply_limit([[maybe_unused]] Store& store, [[maybe_unused]] Snapshots& snapshots,
+                     [[maybe_unused]] Raft const& raft, [[maybe_unused]] log_index applied,
+                     [[maybe_unused]] instant now, [[maybe_unused]] duration patience) {
+        if constexpr (has_limit) {
+            snapshots.bound_log(store.quota());
+            auto const progress = raft.base().index.value + applied.value + snapshots.bytes_saved();
+            return stuck_.update(store.quota().is_reached(), progress, now, patience);
+        } else {
+            return false;
+        }
+    }
+    /// Whether the log has stayed at its limit without progress for `patience`, and is still there.
+    bool is_stuck() const { return stuck_.is_stuck(); }
+    /// Whether a follower drops new entries, which its leader will send again. It does so only
+    /// while it has committed entries to compact: otherwise it might need the new entries to commit
+    /// the old ones (rule: limits-reject-before-the-append).
+    template <class Raft>
+    static bool must_compact_first([[maybe_unused]] Store& store,
+                                   [[maybe_unused]] Raft const& raft) {
+        if constexpr (has_limit)
+            return store.quota().is_far_exceeded() && raft.base().index < raft.commit();
+        else return false;
+    }
+    /// How many more bytes the log can take before `apply_limit` or `reserve` has work.
+    template <class Snapshots>
+    static std::uint64_t idle_bytes(Store& store, Snapshots const& snapshots)
+        requires has_limit
+    {
+        constexpr std::uint64_t mebibyte = 1U << 20U;  // the unit of `expect_snapshot`
+        return std::min(store.quota().bytes_until_near(),
+                        mebibyte - snapshots.bytes_needed() % mebibyte);
+    }
+
     /// Tells the store how much space the snapshots need, and lets them reserve it.
     template <class Snapshots>
     void reserve([[maybe_unused]] Store& store, [[maybe_unused]] Snapshots& snapshots) {
@@ -44,16 +82,21 @@ public:
         if constexpr (measures) snapshots.reserve_from(monitor_);
         else if constexpr (shares) snapshots.reserve_from(store.shared_space());
     }
-    /// The size of the largest snapshot that a full member asks for. It must fit and, unless
-    /// `any_size_helps`, be smaller than the member's own snapshot of `own_bytes`
+    /// The size of the largest snapshot that a full member asks for. It must fit, and usually be
+    /// smaller than the member's own snapshot of `own_bytes`
     /// (rule: full-members-take-smaller-snapshots).
-    std::uint64_t snapshot_bytes_max([[maybe_unused]] Store& store, std::uint64_t own_bytes,
-                                     bool any_size_helps) const
+    template <class Raft>
+    std::uint64_t snapshot_bytes_max([[maybe_unused]] Store& store, Raft const& raft,
+                                     std::uint64_t own_bytes, bool has_database) const
         requires knows_room
     {
         std::uint64_t room = 0;
         if constexpr (measures) room = monitor_.room() / 2;
         else room = store.shared_space().room() / 8;  // other groups ask too
+        // The host may be full of entries that it cannot compact, because no leader confirms them.
+        // A database takes none of the host's memory, so any snapshot frees that memory.
+        bool const any_size_helps =
+            log_stores::log_sharer<Store> && has_database && raft.commit() < raft.last_index();
         return any_size_helps ? room : std::min(room, own_bytes / 8 * 7);
     }
 
@@ -114,6 +157,7 @@ private:
     };
 
     [[no_unique_address]] std::conditional_t<measures, space_monitor, no_monitor> monitor_;
+    stuck_log stuck_;
 };
 
 }  // namespace quorate::inline v1::driver

@@ -30,7 +30,6 @@
 #include <quorate/driver/storage_check.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/stored_rules.hpp>
-#include <quorate/driver/stuck_log.hpp>
 #include <quorate/driver/type_record.hpp>
 #include <quorate/driver/upkeep_schedule.hpp>
 #include <quorate/driver/waiters/admin_calls.hpp>
@@ -369,7 +368,7 @@ private:
         auto& p = d.parcel;
         if (auto const* reply = std::get_if<messages::heartbeat_reply>(&p.message.body))
             waiters_.on_heartbeat_reply(p.message.from, *reply, *pump_.raft());
-        if (!p.entries.empty() && must_compact_first()) return;
+        if (!p.entries.empty() && space_.must_compact_first(disk_.store(), *pump_.raft())) return;
         // Each heartbeat reply carries the disk's level. The leader's core ignores session 0.
         if (auto const& m = p.message; space_.must_report_before(m, pump_.raft()->self()))
             network_.send({{m.to, m.from, m.term, m.start, messages::heartbeat_reply{}}, {}, {}});
@@ -409,7 +408,7 @@ private:
     /// send its state to another member (rule: damaged-copies-are-replaced).
     void decline_if_unfit() {
         if (!is_open() || !pump_.works()) return;
-        pump_.decline_office(says_.board().now().certificate.is_expired || stuck_.is_stuck() ||
+        pump_.decline_office(says_.board().now().certificate.is_expired || space_.is_stuck() ||
                              says_.is_damaged() || snapshots_.cannot_save());
     }
 
@@ -500,9 +499,7 @@ private:
         if constexpr (is_hosted<Policies> && log_stores::bounded_log<store_type>) {
             if (!conductor_.runs() || !pump_.works() || waiters_.is_disk_full()) return 0;
             if (!upkeep_schedule::is_steady(*pump_.raft(), machine_.applied())) return 0;
-            constexpr std::uint64_t mebibyte = 1U << 20U;  // the unit of `expect_snapshot`
-            return std::min({snapshots_.idle_bytes(), disk_.store().quota().bytes_until_near(),
-                             mebibyte - snapshots_.bytes_needed() % mebibyte});
+            return std::min(snapshots_.idle_bytes(), space_.idle_bytes(disk_.store(), snapshots_));
         } else {
             return 0;
         }
@@ -748,37 +745,19 @@ private:
     void keep_log_bounded() {
         if (!is_open() || !pump_.works()) return;
         auto& store = disk_.store();
-        if constexpr (log_stores::bounded_log<store_type>) {
-            snapshots_.bound_log(store.quota());
-            decline_if_stuck(store.quota().is_reached());
-        }
+        auto const& raft = *pump_.raft();
+        if (space_.apply_limit(store, snapshots_, raft, machine_.applied(), pump_.now(),
+                               stall_time()))
+            decline_if_unfit();
         space_.reserve(store, snapshots_);
-        if constexpr (log_space<store_type>::knows_room) ask_for_smaller_snapshot();
-    }
-    void decline_if_stuck(bool is_at_limit) {
-        auto const progress =
-            pump_.raft()->base().index.value + machine_.applied().value + snapshots_.bytes_saved();
-        if (stuck_.update(is_at_limit, progress, pump_.now(), stall_time())) decline_if_unfit();
-    }
-    /// The size stays fixed during a transfer, which itself uses up the room.
-    void ask_for_smaller_snapshot() {
-        if (!waiters_.is_disk_full()) return network_.set_snapshot_bytes_max(0);
-        if (snapshots_.is_receiving()) return;
-        // The host may be full of entries that it cannot compact, because no leader confirms them.
-        // A database takes none of the host's memory, so any snapshot frees that.
-        bool const any_size_helps = shares_log<Policies> && machine_.hosted().has_database() &&
-                                    pump_.raft()->commit() < pump_.raft()->last_index();
-        network_.set_snapshot_bytes_max(space_.snapshot_bytes_max(
-            disk_.store(), says_.board().now().snapshots.bytes, any_size_helps));
-    }
-    /// Whether this follower drops new entries, which its leader will send again. It does so only
-    /// while it has committed entries to compact: otherwise it might need the new ones to commit
-    /// the old ones (rule: limits-reject-before-the-append).
-    bool must_compact_first() {
-        if constexpr (log_stores::bounded_log<store_type>)
-            return disk_.store().quota().is_far_exceeded() &&
-                   pump_.raft()->base().index < pump_.raft()->commit();
-        else return false;
+        if constexpr (log_space<store_type>::knows_room) {
+            if (!waiters_.is_disk_full()) return network_.set_snapshot_bytes_max(0);
+            // The size stays fixed during a transfer, which itself uses up the room.
+            if (snapshots_.is_receiving()) return;
+            network_.set_snapshot_bytes_max(
+                space_.snapshot_bytes_max(store, raft, says_.board().now().snapshots.bytes,
+                                          machine_.hosted().has_database()));
+        }
     }
     bool begin_measuring() {
         return is_open() && pump_.works() && disk_.call() == disk_call::none &&
@@ -799,8 +778,7 @@ private:
     admin_calls<Policies, pump_type, network_type> admin_;
     snapshots<Policies, network_type> snapshots_;
     conductor<Policies> conductor_;
-    [[no_unique_address]] log_space<store_type> space_;
-    stuck_log stuck_;
+    log_space<store_type> space_;
     core::on_demand<storage_check> check_;
     status_waiters status_waiters_;
     disk_scheduler tasks_;
