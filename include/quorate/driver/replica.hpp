@@ -173,16 +173,10 @@ public:
 
     /// Whether the node rests or pauses, so that its next batch is probably far away.
     bool is_idle() const { return is_open() && pump_.raft() && !pump_.raft()->is_awake(); }
-    /// True once per term, when its first entries are applied. A host starts thousands of nodes at
-    /// a time, and their buffers would add up until they rest. The process keeps that memory.
+    /// See upkeep_schedule::take_settled().
     bool take_settled() {
-        if (!conductor_.runs() || !pump_.works()) return false;
-        auto const& raft = *pump_.raft();
-        if (settled_in_ == raft.current_term() || machine_.applied() != raft.last_index() ||
-            raft.term_at(raft.last_index()) != raft.current_term())
-            return false;
-        settled_in_ = raft.current_term();
-        return true;
+        return conductor_.runs() && pump_.works() &&
+               upkeep_.take_settled(*pump_.raft(), machine_.applied());
     }
     /// Frees what only a busy node needs. Call it between two batches; jobs may be running.
     /// Precondition: the core has started.
@@ -782,7 +776,6 @@ private:
     core::on_demand<storage_check> check_;
     status_waiters status_waiters_;
     disk_scheduler tasks_;
-    term settled_in_;
     deferred_turn deferred_;
     upkeep_schedule upkeep_;
 };

@@ -15,7 +15,7 @@ namespace quorate::inline v1::driver {
 /// Decides which batches of a host's replica are *routine* (rule: routine-batches-skip-upkeep).
 /// Such a batch only appends, replicates, syncs and applies commands. It skips the *upkeep*:
 /// snapshots, space, the membership and operators' calls. With thousands of replicas, each part
-/// that a batch looks at costs cache misses.
+/// that a batch looks at costs cache misses. Also decides when a new term frees its buffers.
 ///
 /// `handled` counts the bytes that were appended, plus those that were applied. Pure.
 class upkeep_schedule {
@@ -43,7 +43,20 @@ public:
     bool is_postponed() const { return due_at_ != 0; }
     bool is_due(std::uint64_t handled) const { return due_at_ <= handled; }
 
+    /// True once per term, when the whole log is applied and ends with an entry of that term. The
+    /// node then frees its buffers. A host starts thousands of nodes at a time, whose buffers would
+    /// add up until they rest, and the process would keep that memory.
+    template <class Raft>
+    bool take_settled(Raft const& raft, log_index applied) {
+        if (settled_in_ == raft.current_term() || applied != raft.last_index() ||
+            raft.term_at(raft.last_index()) != raft.current_term())
+            return false;
+        settled_in_ = raft.current_term();
+        return true;
+    }
+
 private:
+    term settled_in_;
     std::uint64_t due_at_ = 0;  ///< a value of `handled`
     bool is_routine_ = false;
 };

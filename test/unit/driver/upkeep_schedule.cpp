@@ -24,6 +24,15 @@ struct fake_core {
     log_id configuration_id() const { return {{1}, configured_at}; }
 };
 
+struct fake_log {
+    term current{2};
+    term of_last{2};
+
+    term current_term() const { return current; }
+    static log_index last_index() { return {7}; }
+    term term_at(log_index) const { return of_last; }
+};
+
 bool is_steady(fake_core const& core, log_index applied = {5}) {
     return driver::upkeep_schedule::is_steady(core, applied);
 }
@@ -59,6 +68,15 @@ BOOST_AUTO_TEST_CASE(a_member_is_steady_once_it_has_applied_all_changes) {
     BOOST_TEST(!is_steady({.has_leader = false}));
     BOOST_TEST(!is_steady({.removed = true}));
     BOOST_TEST(!is_steady({.awaits_lease = true}));
+}
+
+BOOST_AUTO_TEST_CASE(a_term_settles_once_when_its_entries_are_applied) {
+    driver::upkeep_schedule upkeep;
+    BOOST_TEST(!upkeep.take_settled(fake_log{}, {6}));
+    BOOST_TEST(upkeep.take_settled(fake_log{}, {7}));
+    BOOST_TEST(!upkeep.take_settled(fake_log{}, {7}));
+    BOOST_TEST(!upkeep.take_settled(fake_log{.current = {3}}, {7}));
+    BOOST_TEST(upkeep.take_settled(fake_log{.current = {3}, .of_last = {3}}, {7}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
