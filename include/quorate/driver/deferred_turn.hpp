@@ -20,6 +20,10 @@ class deferred_turn {
 public:
     enum class action : std::uint8_t { wait, resume, abandon };
 
+    static constexpr char const* overdue_warning =
+        "the state machine's apply has not called its turn_done, so this node applies nothing; "
+        "check the thread that should call it";
+
     /// The turn's job has returned before the `apply` has finished. Precondition: not suspended.
     void suspend() {
         assert(!is_suspended_);

@@ -550,9 +550,7 @@ private:
         if (next == deferred_turn::action::resume) engine.start_job(lane::machine);
         else if (next == deferred_turn::action::abandon) end_turn();
         else if (machine_.take_overdue(pump_.now() - stall_time()))
-            says_.warn(
-                "the state machine's apply has not called its turn_done, so this node applies "
-                "nothing; check the thread that should call it");
+            says_.warn(deferred_turn::overdue_warning);
     }
     duration stall_time() const { return core::stall_timeouts * options_.core.election_timeout; }
     void end_turn() {
@@ -687,12 +685,11 @@ private:
             if (conductor_.listen_before_load(*opened, types_)) return tasks_.request_load();
         bool const was_short = disk_.is_short();
         if (disk_.put_off(pump_.now())) {
-            if (!was_short) conductor_.tell(disk_.shortage() + "; retrying until it succeeds");
+            if (!was_short) conductor_.tell(disk_.shortage_notice());
             return;
         }
         auto a = disk_.end(pump_.now());
-        if (was_short && !a.bad)
-            conductor_.tell("the resource shortage is over, and the log works again");
+        if (was_short && !a.bad) conductor_.tell(disk_.recovery_notice);
         if constexpr (events::heard_by<observer_type, events::disk_used>)
             says_.tell(events::disk_used{to_string(a.what), options_.clock.now() - a.since});
         if (a.what == disk_call::sync && !a.bad) says_.report_direct_write(disk_.store());

@@ -327,8 +327,10 @@ public:
     }
     /// Has the call under way found a shortage before?
     bool is_short() const { return pause_.length != duration{}; }
-    /// What the call that was put off said.
-    std::string const& shortage() const { return call_->bad.text; }
+    /// The notices for the first time that a call is put off, and for its success.
+    std::string shortage_notice() const { return call_->bad.text + "; retrying until it succeeds"; }
+    static constexpr char const* recovery_notice =
+        "the resource shortage is over, and the log works again";
 
     disk_answer end(instant now) {
         assert(call_->what != disk_call::none);

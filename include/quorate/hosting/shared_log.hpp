@@ -516,13 +516,12 @@ private:
         auto const now = settings_.clock.now();
         bool const was_short = disk_.is_short();
         if (disk_.put_off(now)) {
-            if (!was_short) tell(events::notice{disk_.shortage() + "; retrying until it succeeds"});
+            if (!was_short) tell(events::notice{disk_.shortage_notice()});
             return schedule();
         }
         auto a = disk_.end(now);
         watch_.end_call(now);
-        if (was_short && !a.bad)
-            tell(events::notice{"the resource shortage is over, and the log works again"});
+        if (was_short && !a.bad) tell(events::notice{disk_.recovery_notice});
         tell(events::disk_used{to_string(a.what), now - a.since});
         if (a.what == disk_call::close) return on_closed();
         if (a.bad) fail(std::move(a.bad));
