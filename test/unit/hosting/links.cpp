@@ -509,4 +509,20 @@ BOOST_AUTO_TEST_CASE(a_listener_may_close_the_host) {
     BOOST_TEST((host->clock.next_deadline() == instant::max()));
 }
 
+// (rule: links-budget-their-bytes)
+BOOST_FIXTURE_TEST_CASE(a_group_that_waits_for_a_link_is_told_that_it_has_room, linked) {
+    lone_replica waiting{host, 8};
+    waiting.meet(2);
+    node.heard();
+    node.end.on_entries_sent({2}, std::uint64_t{1} << 40U);
+    BOOST_TEST(waiting.end.take_room({2}) == 0U);
+    host.run();
+    BOOST_TEST(waiting.heard().empty());
+    node.end.settle_entries([](node_id) { return std::uint64_t{0}; });
+    node.end.pass_turn();
+    host.run();
+    BOOST_TEST(waiting.heard() == lines{"link has room"}, each);
+    BOOST_TEST(node.heard().empty());
+}
+
 BOOST_AUTO_TEST_SUITE_END()
