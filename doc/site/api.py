@@ -11,6 +11,7 @@ import sys
 from collections.abc import Iterator
 
 import headers
+import wording
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[2] / "test/tools"))
 import supported  # noqa: E402
@@ -96,8 +97,10 @@ def exists_to_fail(declaration: headers.Declaration) -> bool:
 def named_declarations(path: str) -> list[tuple[str, headers.Declaration]]:
     """What a header declares, with each name as the list has it. The comment of a namespace has an
     empty name."""
+    declarations = headers.read_header(INCLUDE / path)
+    wording.reword(path, declarations)
     return [("::".join([*d.space.split("::")[1:], name(d)]) if d.code else "", d)
-            for d in headers.read_header(INCLUDE / path) if not exists_to_fail(d)]
+            for d in declarations if not exists_to_fail(d)]
 
 
 def declarations_of(path: str, listed_name: str) -> list[headers.Declaration]:
@@ -134,7 +137,7 @@ def is_shown_base(base: str, space: str) -> bool:
 
 def signature_of(declaration: headers.Declaration) -> str:
     """Without internal base classes, and with the default arguments that fwd.hpp has."""
-    code = declaration.code
+    code = re.sub(r"\)&&(?=\w)", ") && ", declaration.code)  # clang-format omits these blanks
     if not (record := re.search(r"(?ms)^((?:class|struct) [\w:]+)(?:\s+:\s+(.*))?\Z", code)):
         return code
     bases = re.findall(r"\w[\w: ]*(?:<.*?>(?=,\s+(?:public|private)|$))?", record[2] or "")

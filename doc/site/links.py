@@ -9,6 +9,7 @@ import re
 from collections.abc import Iterator
 
 import api
+from repository import ROOT
 
 # The headers whose pages are in the repository, besides those of the topic "Quorum systems".
 CENTRAL = [f"quorate/{name}.hpp" for name in (
@@ -35,6 +36,11 @@ def target_of(path: str, anchor: str = "") -> str:
     """A link from doc/reference/. The site turns a link to a header into one to its page."""
     file = page_of(path) if is_committed(path) else f"../../include/{path}"
     return file + (anchor and f"#{anchor}")
+
+
+def title_of(page: str) -> str:
+    """The first heading of a page below doc/."""
+    return (ROOT / "doc" / page).read_text().partition("\n")[0].removeprefix("# ")
 
 
 @functools.cache
@@ -135,7 +141,7 @@ class Scope:
                 case "rule":
                     return f"safety rule [{text}](../contributing/rules.md#{text})"
                 case "page":
-                    return f"[{text}](../{text})"
+                    return f"[{title_of(text)}](../{text})"
                 case "header":
                     return self.header_link(text)
             return "\\" + text

@@ -160,7 +160,8 @@ def index(paths: list[str]) -> str:
     letters = {letter: list(names) for letter, names in itertools.groupby(
         sorted(places, key=str.lower), lambda name: name[0].upper())}
     blocks = ["# Index", NOTE,
-              "The names of [the reference](../reference.md), by header, namespace or class.",
+              "The names of [the reference](../reference.md), each with its header, namespace or "
+              "class.",
               " ".join(f"[{letter}](#{letter.lower()})" for letter in letters)]
     for letter, names in letters.items():
         blocks += [f"## {letter}",

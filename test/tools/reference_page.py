@@ -3,7 +3,8 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Writes doc/reference.md, the pages of doc/reference/ and include/quorate/README.md from the
 headers and public_names.txt. The site's form of the first also describes each name. Without
---write, it fails if a page is outdated. It always fails if a description is missing."""
+--write, it fails if a page is outdated. It always fails if a description is missing, if a page of
+doc/reference/ has a private idiom, or if doc/site/wording.txt does not fit the comments."""
 import argparse
 import itertools
 import pathlib
@@ -23,8 +24,11 @@ sys.path.insert(0, str(ROOT / "doc/site"))
 import api  # noqa: E402
 import links  # noqa: E402
 import reference  # noqa: E402
+import wording  # noqa: E402
 
 PAGE = ROOT / "doc/reference.md"
+CODE_OR_LINK = re.compile(r"(?s)```.*?```|`[^`]*`|<code>.*?</code>|\[\S*\]\(\S*\)|\]\(\S*\)")
+IDIOM = re.compile(r"(?i)\b(behind|office|mend(s|ed)?|under\s+way|stands?\s+in|(un)?lawful|iff)\b")
 INTRODUCTION = """\
 <!-- Written by `test/tools/reference_page.py --write` from test/tools/public_names.txt. -->
 
@@ -145,6 +149,13 @@ def outdated(texts: dict[pathlib.Path, str]) -> Iterator[pathlib.Path]:
     yield from sorted(set(REFERENCE.glob("*.md")) - set(texts))
 
 
+def idioms(texts: dict[pathlib.Path, str]) -> Iterator[str]:
+    for path, text in texts.items():
+        for word in IDIOM.finditer(CODE_OR_LINK.sub("", text)) if path.parent == REFERENCE else ():
+            yield (f"{path.relative_to(ROOT)}: '{word[0]}' is not the usual term: reword the "
+                   f"comment, or replace the passage in {wording.LIST.name}")
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--write", action="store_true", help="write the pages")
@@ -158,6 +169,7 @@ def main() -> int:
             path.unlink()
     problems = [f"{path.relative_to(ROOT)} is out of date: run test/tools/reference_page.py --write"
                 for path in outdated(texts)]
+    problems += [*wording.unused(), *idioms(texts)]
     return report("reference", problems, f"{len(texts)} pages")
 
 
