@@ -6,10 +6,10 @@
 Every block of C++ or Python follows a line <!-- from PATH --> and is part of that file, which CI
 builds: its pieces, divided by lines that hold only `// ...`, are whole lines of it, in this order.
 A piece may be indented differently, because a block in a list is. Every link to a file of the
-repository leads to one, and to a heading that it has. The tables of doc/README.md have each page
-once. Each other block of the README follows a line <!-- run by PATH --> that names its test.
-example/README.md lists each example. Only the upgrade page and the formats name commits and old
-versions of quorate."""
+repository leads to one, and to a heading that it has, also in the READMEs below test/. The tables
+of doc/README.md have each page once. Each other block of the README follows a line
+<!-- run by PATH --> that names its test. example/README.md lists each example. Only the upgrade
+page and the formats name commits and old versions of quorate."""
 import functools
 import pathlib
 import posixpath
@@ -138,6 +138,8 @@ def main() -> int:
     problems += check_links("doc/reference.md", reference_page.full_page())
     for path in sorted(REFERENCE.glob("*.md")):
         problems += check_links(f"doc/reference/{path.name}", FENCED.sub("", path.read_text()))
+    for path in files_matching("test/*/README.md", "test/*/*/README.md"):
+        problems += check_links(path, FENCED.sub("", (ROOT / path).read_text()))
     count = sum(len(re.findall(PROGRAM, text, re.M)) for text in texts.values())
     if count == 0:
         problems.append("README.md: shows no program")
