@@ -316,6 +316,7 @@ endif()
 
 # --- programs that scripts and long parts build ---------------------------------------------------
 quorate_program(fuzz_record fuzz/record.cpp EXCLUDE_FROM_ALL LINK quorate::service)
+quorate_program(hold_ports support/hold_ports.cpp EXCLUDE_FROM_ALL WITHOUT_BASE)
 quorate_program(json_samples servers/json_schema EXCLUDE_FROM_ALL LINK quorate::service)
 quorate_program(kill_leader platforms/kill_leader.cpp EXCLUDE_FROM_ALL LINK quorate::compiled)
 target_compile_definitions(kill_leader PRIVATE BOOST_PROCESS_USE_STD_FS)

@@ -4,6 +4,7 @@
 # How quorate's own examples and tests are compiled. A user's programs get none of this.
 option(QUORATE_WERROR "Treat warnings as errors" OFF)
 option(QUORATE_PRECOMPILE "Compile test/base.hpp once for all programs" OFF)
+option(QUORATE_QUICK_SERVE "Compile quorate::serve with -Og, so that the demo starts sooner" OFF)
 option(QUORATE_MUTANTS "Build only the mutation tests" OFF)
 set(QUORATE_SANITIZE "" CACHE STRING "The sanitizers: address,undefined or thread")
 
@@ -134,6 +135,15 @@ foreach(part compiled rules hosted catalog client node_ports service serve serve
     quorate_compile(quorate_${part})
 endforeach()
 target_link_libraries(quorate_boost_json PRIVATE quorate_flags)  # the base links it
+
+# The demo's first write waits for these files. Even the search for warnings takes time, so it is
+# left to the builds that fail on them.
+if(QUORATE_QUICK_SERVE AND NOT MSVC)
+    foreach(part boost_json node_ports serve)
+        target_compile_options(quorate_${part} PRIVATE -Og $<$<NOT:$<BOOL:${QUORATE_WERROR}>>:-w>)
+        set_target_properties(quorate_${part} PROPERTIES POSITION_INDEPENDENT_CODE OFF)
+    endforeach()
+endif()
 
 # The simulated engines. With a sanitizer, optimizing them costs more time than it saves.
 set(simulating OPTIMIZED)

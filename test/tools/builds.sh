@@ -21,6 +21,11 @@ compiling() {
         MALLOC_CONF=thp:always,metadata_thp:always "$@"
 }
 
+build_huge_pages() {
+    [ build/huge_pages.so -nt test/tools/huge_pages.cpp ] ||
+        g++ -O1 -shared -fPIC test/tools/huge_pages.cpp -o build/huge_pages.so
+}
+
 # Some kernels randomize addresses by more bits than the sanitizers of clang 16 know.
 fixed_addresses=(env)
 if setarch -R true 2>/dev/null; then fixed_addresses=(setarch -R); fi

@@ -25,8 +25,7 @@ install_optional() { # install_optional GROUP...
 
 install_compilers() {
     packages_install build demo all || exit 1
-    [ build/huge_pages.so -nt test/tools/huge_pages.cpp ] ||
-        g++ -O1 -shared -fPIC test/tools/huge_pages.cpp -o build/huge_pages.so
+    build_huge_pages
 }
 
 # Without a library, CMake leaves out its tests. This function reports them as skipped.
