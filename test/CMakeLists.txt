@@ -63,11 +63,19 @@ quorate_suite(unit 1800 unit library/contract EXCEPT ${elsewhere} LINK ${tls} ${
     TSAN unit/example_kv/frozen_store.cpp unit/log_stores/wal.cpp unit/snapshot_stores/files.cpp
          unit/transports/in_process.cpp)
 quorate_check(error_texts 60 <unit> --run_test=driver_waiters_told_error/the_sentences_are_bounded*)
-quorate_suite(net 300 library/net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
-    TSAN library/net support/preloaded.cpp)
 if(WIN32)
     quorate_suite(windows 300 platforms/windows_*.cpp LINK quorate::service)
-else()  # a shell script makes the certificates
+endif()
+quorate_program(scripts protocol/scripts/runner.cpp)
+target_compile_options(scripts PRIVATE "$<$<NOT:$<BOOL:${QUORATE_PRECOMPILE}>>:-O0;-UNDEBUG>")
+quorate_check(scripts 120 <scripts> "${here}/protocol/scripts")
+quorate_check(stock_http 900 "${here}/servers/stock/run" <stock> <quoratectl>)
+quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
+
+# --- test/run --rest: the same build, with optimized servers --------------------------------------
+quorate_stage(rest)
+
+if(NOT WIN32)  # a shell script makes the certificates
     if(QUORATE_SANITIZE)
         set(replaces_new library/host/memory.cpp)
     endif()
@@ -77,16 +85,10 @@ else()  # a shell script makes the certificates
         LINK quorate::catalog quorate::service ${tls}
         TSAN ${threaded})
 endif()
-quorate_program(scripts protocol/scripts/runner.cpp)
-target_compile_options(scripts PRIVATE "$<$<NOT:$<BOOL:${QUORATE_PRECOMPILE}>>:-O0;-UNDEBUG>")
-quorate_check(scripts 120 <scripts> "${here}/protocol/scripts")
-quorate_check(stock_http 900 "${here}/servers/stock/run" <stock> <quoratectl>)
-quorate_check(three_nodes 60 <three_nodes> SAYS "is back and reads 12")
+quorate_suite(net 300 library/net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
+    TSAN library/net support/preloaded.cpp)
 quorate_suite(raw 600 library/raw EXCEPT ${elsewhere})
 quorate_check(raw_cluster 60 <raw_cluster> SAYS "request 3 is done. the state is .hello.")
-
-# --- test/run --rest: the same build, with optimized servers --------------------------------------
-quorate_stage(rest)
 
 # These tests mostly wait, so they are several entries that run side by side.
 set(clusters process_membership,process_howto,process_sessions,process_waiting_for_a_leader)

@@ -12,7 +12,7 @@ tests() {
     tested clang quick
     wait
     if grep -qs 'CXX_COMPILER:.*clang++-16$' build/clang/CMakeCache.txt; then
-        check has_engines 13 clang quick
+        check has_engines 11 clang quick
     fi
 }
 
@@ -86,6 +86,6 @@ rest() {
     built clang raw_runs && check follows_spec build/clang/bin/raw_runs 101 20
     finish
     check has_one_vtable build/demo/bin/kv
-    check has_engines 12 clang rest # own_rules needs two builds of one quorum type
+    check has_engines 14 clang rest # own_rules needs two builds of one quorum type
     check has_engines 7 demo demo_servers optimized
 }
