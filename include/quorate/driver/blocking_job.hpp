@@ -9,7 +9,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <new>
-#include <quorate/driver/hosting_traits.hpp>
 #include <utility>
 
 namespace quorate::inline v1::driver {

@@ -11,7 +11,7 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/core/log_view.hpp>
 #include <quorate/core/on_demand.hpp>
-#include <quorate/driver/blocking_job.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/driver/snapshots/state_digest.hpp>
