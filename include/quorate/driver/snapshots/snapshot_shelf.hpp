@@ -214,6 +214,10 @@ public:
         if (!history() || !expected_digest(machine, head)) return {};
         return history_->on_received(head.base.at.index);
     }
+    /// Another node has loaded a snapshot of this one, and found a different digest.
+    void note_rejected(machine_traits const& machine) {
+        if (history() && machine.loads_in_place) history_->on_refuted();
+    }
     /// Reads the whole snapshot, and fails if it is damaged, or if `progress` must end.
     failure verify(snapshot_id const& id, work_progress& progress, bool counts_bytes) {
         return verify(id, progress, counts_bytes, [](std::uint32_t) { return false; });

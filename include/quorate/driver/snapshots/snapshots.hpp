@@ -27,7 +27,7 @@
 #include <quorate/driver/snapshots/copy_cost.hpp>
 #include <quorate/driver/snapshots/database_compaction.hpp>
 #include <quorate/driver/snapshots/divergence_monitor.hpp>
-#include <quorate/driver/snapshots/in_place_load.hpp>
+#include <quorate/driver/snapshots/load_strategy.hpp>
 #include <quorate/driver/snapshots/log_retention.hpp>
 #include <quorate/driver/snapshots/pause_warning.hpp>
 #include <quorate/driver/snapshots/snapshot_failures.hpp>
@@ -70,7 +70,6 @@ template <class Policies, class Network>
 class snapshots {
     using pump_type = pump<Policies, Network>;
     using announcer_type = announcer<typename Policies::observer>;
-    /// The engine of a host has no code for loads in place.
     static constexpr bool is_hosted = driver::is_hosted<Policies>;
 
 public:
@@ -82,6 +81,7 @@ public:
           options_{options},
           machine_{machine},
           files_warning_{driver::file_policy_warning(options)},
+          loading_{machine.traits()},
           is_separate_{driver::has_separate_snapshots(options)},
           history_{make_history(options, machine.traits())},
           shelf_{std::move(options.snapshots)},
@@ -180,7 +180,9 @@ public:
     void start_from(snapshot_id const& only) { schedule().begin(only, {}); }
 
     /// How far the state of the machine has really come.
-    log_index applied() const { return is_loading() ? load_->applied() : machine_.applied(); }
+    log_index applied() const {
+        return loading_.is_loading() ? loading_.load().applied() : machine_.applied();
+    }
 
     // ---- callers
 
@@ -312,7 +314,7 @@ public:
         if (which == lane::send) return begin_send_job();
         if (which == lane::lend)
             return readers_.begin(shelf_, schedule().newest(), check_rate(), pump_.now());
-        if (is_loading()) return load_->begin(pump_.raft()->stable_index());
+        if (loading_.is_loading()) return loading_.load().begin(pump_.raft()->stable_index());
         if (!is_hosted && is_saving() && !pump_.raft()->last_index()) return begin_import_job();
         if (is_syncing()) return false;
         if (auto* const database = compaction_.database(); database && begin_sync(*database))
@@ -338,7 +340,8 @@ public:
     }
     void run(lane which) {
         if constexpr (is_hosted) set_queued(which, false);
-        if (which == lane::save && is_loading()) return load_->run(shelf_, machine_.hosted());
+        if (which == lane::save && loading_.is_loading())
+            return loading_.load().run(shelf_, machine_.hosted());
         if (which == lane::save && is_syncing()) return run_sync();
         if (which == lane::save) maker_->run(machine_.hosted(), machine_.stopwatch());
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
@@ -346,7 +349,7 @@ public:
         else readers_.run();
     }
     void end(lane which) {
-        if (which == lane::save && is_loading()) return end_load();
+        if (which == lane::save && loading_.is_loading()) return end_load();
         if (which == lane::save && is_syncing()) return end_sync();
         if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
         if (which == lane::fetch) return end_fetch_job();
@@ -358,14 +361,16 @@ public:
         lose(sender_->take_failure());
     }
     /// Whether the job that has just begun in the lane `save` needs the machine for itself.
-    bool uses_machine() const { return is_loading() || (maker_ && maker_->uses_machine()); }
+    bool uses_machine() const {
+        return loading_.is_loading() || (maker_ && maker_->uses_machine());
+    }
     bool is_saving() const { return maker_ && maker_->is_busy(); }
     bool cannot_save() const { return failures_.cannot_save(); }
     /// Is a job under way, in any lane?
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
                (sender_ && sender_->is_busy()) || readers_.is_busy() || is_syncing() ||
-               (is_loading() && load_->runs());
+               (loading_.is_loading() && loading_.load().runs());
     }
     instant deadline() const {
         auto at = sender_ ? sender_->deadline() : instant::max();
@@ -471,11 +476,11 @@ private:
     void take_rejection(message const& m, log_index snapshot) {
         auto const text = rejections_.take(m, snapshot);
         if (text.empty()) return;
-        if (history() && machine_.traits().loads_in_place) history_->on_refuted();
+        shelf_.note_rejected(machine_.traits());
         report_difference(snapshot, text);
     }
     void end_load() {
-        auto const load = std::exchange(load_, {});
+        auto const load = loading_.take_load();
         if (auto const r = load->rejected(); r && is_at_work())
             network_.send(snapshot_rejections::report(*pump_.raft(), *r));
         load->end(pump_, machine_, says_);
@@ -609,7 +614,7 @@ private:
     }
     void take_early_step() {
         auto& regular = compaction_.regular();
-        if (!regular.has_early_step() || is_saving() || is_loading() || is_due()) return;
+        if (!regular.has_early_step() || is_saving() || loading_.is_loading() || is_due()) return;
         if (regular.take_early_step(schedule(), progress()))
             maker_.get_or_make(shelf_, machine_.traits().freezes)
                 .begin_verifying(schedule().newest());
@@ -694,35 +699,25 @@ private:
     }
     bool begin_fetch_job() {
         auto const& raft = *pump_.raft();
-        bool const undoes = receiver_.is_undo_next();
-        bool const may_pause =
-            undoes || (machine_.traits().pauses_for_loads && receiver_.is_load_next());
-        if (may_pause &&
+        auto const pause = loading_.next_pause(receiver_);
+        if (pause != load_strategy<Policies>::pause::none &&
             (machine_.is_busy() || machine_.is_checking() || is_saving() || is_syncing()))
             return false;
         // A log in repair may need a snapshot beyond its end.
         bool const keeps_later = !space_.is_transfer_refused() || raft.is_repairing();
         if (!receiver_.begin(kept(), keeps_later ? std::nullopt : std::optional{raft.last_index()}))
             return false;
-        if (!may_pause || !receiver_.has_machine()) return true;
-        auto const at = machine_.applied();
-        if (undoes)
-            receiver_.guard(log_id{raft.term_at(at).value_or(term{}), at},
-                            machine_.past().payload_bytes);
-        else receiver_.guard();
-        machine_.rest(true);
+        load_strategy<Policies>::begin_fetch(pause, receiver_, machine_, raft);
         return true;
     }
     void end_fetch_job() {
-        bool const was_guarding = receiver_.is_guarding();
         auto const wanted = receiver_.wanted() ? *receiver_.wanted() : core::fetch_request{};
-        auto bad = receiver_.end();
-        if (bad && is_at_work() && repeat_rejection(wanted))
-            report_difference(wanted.what.at.index, bad.text);
-        if (was_guarding && !receiver_.is_guarding()) machine_.rest(false);
-        if (!bad) return;
-        if (was_guarding && !receiver_.has_machine()) return pump_.fail(std::move(bad));
-        fail_transfer(bad);
+        auto ended = load_strategy<Policies>::end_fetch(receiver_, machine_);
+        if (!ended.error) return;
+        if (is_at_work() && repeat_rejection(wanted))
+            report_difference(wanted.what.at.index, ended.error.text);
+        if (ended.is_fatal) pump_.fail(std::move(ended.error));
+        else fail_transfer(ended.error);
     }
     void count_copies() {
         auto const now = activity();
@@ -820,9 +815,8 @@ private:
     bool install() {
         auto const* const head = receiver_.loaded();
         if (!head || machine_.is_busy() || (maker_ && maker_->uses_machine())) return false;
-        if (machine_.is_checking()) return false;
-        bool const is_in_place = machine_.traits().loads_in_place;
-        if (is_syncing() || is_loading() || (is_in_place && is_saving())) return false;
+        if (machine_.is_checking() || is_syncing() || !loading_.may_install(is_saving()))
+            return false;
         failure bad;
         auto there = decode_configurations<rules_of<Policies>>(head->base.configurations, bad);
         if (bad) return pump_.fail(std::move(bad)), false;
@@ -833,19 +827,15 @@ private:
             return core.installed(what, std::move(there), pump_.now(), effects);
         });
         if (how == core::installation::replaces) {
-            if (is_in_place) load_.get_or_make(what, from, machine_.applied());
-            machine_.replace(what.at.index, {era, head->payload_bytes});
-            if (receiver_.is_guarding()) machine_.rest(false);
-            receiver_.end_guard();
+            loading_.install(receiver_, machine_, log_past{era, head->payload_bytes});
             compaction_.on_installed(what, machine_.applied_bytes());
             space_.on_installed();
             failures_.clear();
-            if (!is_in_place) says_.tell(events::snapshot_installed{what.at, from.id});
+            if (!loading_.is_loading()) says_.tell(events::snapshot_installed{what.at, from.id});
         }
         receiver_.settled();
         return how == core::installation::replaces;
     }
-    bool is_loading() const { return !is_hosted && load_; }
 
     pump_type& pump_;
     Network& network_;
@@ -853,7 +843,9 @@ private:
     node_options<Policies>& options_;
     machine_lane<Policies>& machine_;
     char const* files_warning_;  ///< reads the options, before `shelf_` takes them
-    bool is_separate_;           ///< likewise
+    /// The small members that follow fit into its padding.
+    [[no_unique_address]] load_strategy<Policies> loading_;
+    bool is_separate_;
     bool is_stopped_ = false;
     bool has_untyped_snapshot_ = false;
     pause_warning pause_warning_;
@@ -868,7 +860,6 @@ private:
     snapshot_receiver<Policies> receiver_;
     core::on_demand<snapshot_sender<Policies>> sender_;
     snapshot_readers<Policies> readers_;
-    core::on_demand<in_place_load> load_;
     snapshot_waiters callers_;
     std::vector<parcel> chunks_;          ///< of this batch
     std::optional<instant> rests_since_;  ///< the machine, at a point
