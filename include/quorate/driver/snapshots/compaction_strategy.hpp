@@ -7,12 +7,14 @@
 #include <cstdint>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/calls/compaction_need.hpp>
+#include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/snapshots/compaction_facts.hpp>
 #include <quorate/driver/snapshots/database_compaction.hpp>
 #include <quorate/driver/snapshots/log_retention.hpp>
 #include <quorate/driver/snapshots/regular_compaction.hpp>
 #include <quorate/driver/snapshots/snapshot_schedule.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/node/options.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
@@ -45,6 +47,25 @@ public:
         : schedule_{std::uint64_t{1} << 60U} {
         database_.get_or_make(database);
     }
+    /// The strategy for a node with these options, this state machine and this snapshot store.
+    template <class Policies, class Machine>
+    [[gnu::cold]] static compaction_strategy choose(node_options<Policies> const& options,
+                                                    Machine& machine,
+                                                    snapshot_shelf<Policies>& shelf) {
+        auto const& traits = machine.traits();
+        auto const log_bytes = options.snapshot_log_bytes;
+        if ((is_hosted<Policies> || options.snapshots_on_demand) && machine.syncs())
+            return compaction_strategy{
+                database_compaction::settings{log_bytes, options.core.election_timeout,
+                                              is_hosted<Policies>, traits.linking != nullptr}};
+        log_retention retention;
+        if constexpr (!is_hosted<Policies>)
+            retention = shelf.use([&](auto const& store) {
+                return log_retention::of<typename Policies::log_store>(store, traits.is_durable);
+            });
+        // The entries of a witness are small, and its snapshots are empty.
+        return {options.witness ? log_bytes / 32 + 1 : log_bytes, retention};
+    }
 
     snapshot_schedule& schedule() { return schedule_; }
     snapshot_schedule const& schedule() const { return schedule_; }
@@ -54,6 +75,7 @@ public:
     /// Null unless a database replaces regular snapshots.
     database_compaction* database() const { return database_ ? &*database_ : nullptr; }
     bool has_regular_snapshots() const { return !database_; }
+    bool is_syncing() const { return database_ && database_->is_syncing(); }
 
     /// Call it once the schedule has the restored snapshots. The log begins after `base`.
     void start(log_index base, bool has_found_damage) {

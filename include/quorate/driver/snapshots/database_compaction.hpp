@@ -110,6 +110,17 @@ public:
         syncs_.begun(applied, applied_bytes);
         is_syncing_ = true;
     }
+    /// Returns whether a sync has begun. A machine that defers its `apply` cannot be shared with
+    /// the sync, so it must be idle, and is then paused.
+    template <class Log, class Lane>
+    bool begin_sync_if_due(snapshot_schedule const& schedule, log_progress const& at,
+                           Log const& log, Lane& machine) {
+        bool const defers = machine.traits().defers;
+        if ((defers && machine.is_busy()) || !is_sync_due(schedule, at)) return false;
+        begin_sync({*log.term_at(at.applied), at.applied}, at.applied_bytes);
+        machine.rest(defers);
+        return true;
+    }
     /// Blocks, outside the strand. The first sync also calls `sync_directories`.
     /// Precondition: a sync has begun.
     template <class Machine, class SyncDirectories>

@@ -85,7 +85,7 @@ public:
           is_separate_{driver::has_separate_snapshots(options)},
           history_{make_history(options, machine.traits())},
           shelf_{std::move(options.snapshots)},
-          compaction_{choose_strategy()},
+          compaction_{compaction_strategy::choose(options, machine.hosted(), shelf_)},
           space_{options.core.election_timeout},
           receiver_{shelf_, options.witness} {
         if (history()) shelf_.attach(*history_);
@@ -314,44 +314,33 @@ public:
         if (which == lane::send) return begin_send_job();
         if (which == lane::lend)
             return readers_.begin(shelf_, schedule().newest(), check_rate(), pump_.now());
-        if (loading_.is_loading()) return loading_.load().begin(pump_.raft()->stable_index());
-        if (!is_hosted && is_saving() && !pump_.raft()->last_index()) return begin_import_job();
-        if (is_syncing()) return false;
-        if (auto* const database = compaction_.database(); database && begin_sync(*database))
-            return true;
-        // On a slow disk the old ones would come to be many otherwise.
-        if (!is_saving() && is_due() && receiver_.is_tidy(kept())) begin_snapshot();
-        return maker_ && maker_->start_job();
+        return begin_save_job();
     }
     /// The job that has just begun goes to a host's queue. Returns whether it takes long, because
     /// it saves or loads a state of several chunks.
     bool queue(lane which) {
         set_queued(which, true);
         if (which == lane::fetch) return receiver_.loads_large_state();
-        return which == lane::save && !is_syncing() && maker_->handles_whole_state() &&
-               has_large_state();
+        return which == lane::save && save_lane_job() == job::snapshot &&
+               maker_->handles_whole_state() && has_large_state();
     }
     bool has_large_state() const { return compaction_.has_large_state(chunk_bytes()); }
     /// Of the job that has just begun, until its `end`; null if that lane never calls the machine.
     work_progress const* progress_of(lane which) const {
         static constexpr work_progress unknown;
-        if (which == lane::save) return is_syncing() ? &unknown : &maker_->progress();
+        if (which == lane::save)
+            return save_lane_job() == job::snapshot ? &maker_->progress() : &unknown;
         return which == lane::fetch ? &receiver_.progress() : nullptr;
     }
     void run(lane which) {
         if constexpr (is_hosted) set_queued(which, false);
-        if (which == lane::save && loading_.is_loading())
-            return loading_.load().run(shelf_, machine_.hosted());
-        if (which == lane::save && is_syncing()) return run_sync();
-        if (which == lane::save) maker_->run(machine_.hosted(), machine_.stopwatch());
+        if (which == lane::save) run_save_job();
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
         else if (which == lane::send) sender_->run();
         else readers_.run();
     }
     void end(lane which) {
-        if (which == lane::save && loading_.is_loading()) return end_load();
-        if (which == lane::save && is_syncing()) return end_sync();
-        if (which == lane::save) return maker_->is_verifying() ? end_verifying() : end_snapshot();
+        if (which == lane::save) return end_save_job();
         if (which == lane::fetch) return end_fetch_job();
         if (which == lane::lend) return lose(readers_.end(pump_.now()));
         auto const sent = sender_->end(*pump_.raft(), network_, pump_.now());
@@ -369,7 +358,7 @@ public:
     /// Is a job under way, in any lane?
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
-               (sender_ && sender_->is_busy()) || readers_.is_busy() || is_syncing() ||
+               (sender_ && sender_->is_busy()) || readers_.is_busy() || compaction_.is_syncing() ||
                (loading_.is_loading() && loading_.load().runs());
     }
     instant deadline() const {
@@ -392,20 +381,6 @@ public:
     }
 
 private:
-    [[gnu::cold]] compaction_strategy choose_strategy() {
-        auto const& traits = machine_.traits();
-        auto const log_bytes = options_.snapshot_log_bytes;
-        if ((is_hosted || options_.snapshots_on_demand) && machine_.hosted().syncs())
-            return compaction_strategy{database_compaction::settings{
-                log_bytes, options_.core.election_timeout, is_hosted, traits.linking != nullptr}};
-        log_retention retention;
-        if constexpr (!is_hosted)
-            retention = shelf_.use([&](auto const& store) {
-                return log_retention::of<typename Policies::log_store>(store, traits.is_durable);
-            });
-        // The entries of a witness are small, and its snapshots are empty.
-        return {options_.witness ? log_bytes / 32 + 1 : log_bytes, retention};
-    }
     snapshot_schedule& schedule() { return compaction_.schedule(); }
     snapshot_schedule const& schedule() const { return compaction_.schedule(); }
     log_progress progress() const {
@@ -463,6 +438,49 @@ private:
     }
     void report_difference(log_index at, std::string const& text) {
         divergence_.report(at, text, says_);
+    }
+
+    // ---- the lane `save`
+
+    /// A snapshot's jobs are those of the maker: it saves, imports or verifies.
+    enum class job : std::uint8_t { load, sync, snapshot };
+    /// The job that runs in the lane, or has the first claim to it. Constant while a job runs.
+    job save_lane_job() const {
+        if (loading_.is_loading()) return job::load;
+        return compaction_.is_syncing() ? job::sync : job::snapshot;
+    }
+    bool begin_save_job() {
+        switch (save_lane_job()) {
+            case job::load: return loading_.load().begin(pump_.raft()->stable_index());
+            case job::sync: return false;
+            case job::snapshot: break;
+        }
+        if (!is_hosted && is_saving() && !pump_.raft()->last_index()) return begin_import_job();
+        if (begin_sync()) return true;
+        // Old snapshots are removed first, or they would pile up on a slow disk.
+        if (!is_saving() && is_due() && receiver_.is_tidy(kept())) begin_snapshot();
+        return maker_ && maker_->start_job();
+    }
+    void run_save_job() {
+        auto& machine = machine_.hosted();
+        switch (save_lane_job()) {
+            case job::load:
+                if constexpr (!is_hosted) loading_.load().run(shelf_, machine);
+                return;
+            case job::sync:
+                return compaction_.database()->run_sync(machine,
+                                                        [&] { return sync_directories(); });
+            case job::snapshot: return maker_->run(machine, machine_.stopwatch());
+        }
+    }
+    void end_save_job() {
+        switch (save_lane_job()) {
+            case job::load:
+                if constexpr (!is_hosted) end_load();
+                return;
+            case job::sync: return end_sync();
+            case job::snapshot: return maker_->is_verifying() ? end_verifying() : end_snapshot();
+        }
     }
 
     // ---- loaded states with another digest (rule: loads-match-the-digest)
@@ -701,7 +719,8 @@ private:
         auto const& raft = *pump_.raft();
         auto const pause = loading_.next_pause(receiver_);
         if (pause != load_strategy<Policies>::pause::none &&
-            (machine_.is_busy() || machine_.is_checking() || is_saving() || is_syncing()))
+            (machine_.is_busy() || machine_.is_checking() || is_saving() ||
+             compaction_.is_syncing()))
             return false;
         // A log in repair may need a snapshot beyond its end.
         bool const keeps_later = !space_.is_transfer_refused() || raft.is_repairing();
@@ -751,28 +770,18 @@ private:
 
     // ---- a database that takes the place of regular snapshots (rule: sync-precedes-compaction)
 
-    bool is_syncing() const {
-        return compaction_.database() && compaction_.database()->is_syncing();
-    }
-    bool begin_sync(database_compaction& database) {
-        // A deferred `apply` has the machine to itself.
-        bool const defers = machine_.traits().defers;
-        if (defers && machine_.is_busy()) return false;
+    bool begin_sync() {
+        auto* const database = compaction_.database();
         // A loaded machine may be committed after this sync, and be older.
-        if (is_saving() || is_due() || receiver_.has_machine()) return false;
-        if (!database.is_sync_due(schedule(), progress())) return false;
-        auto const at = machine_.applied();
-        database.begin_sync({*pump_.raft()->state().log.term_at(at), at}, machine_.applied_bytes());
-        machine_.rest(defers);
-        return true;
+        if (!database || is_saving() || is_due() || receiver_.has_machine()) return false;
+        return database->begin_sync_if_due(schedule(), progress(), pump_.raft()->state().log,
+                                           machine_);
     }
-    void run_sync() {
-        compaction_.database()->run_sync(machine_.hosted(), [&] {
-            if constexpr (!is_hosted) return failure{};
-            else
-                return guarded("the file policy",
-                               [&] { return Policies::sync_machine_directories(options_); });
-        });
+    failure sync_directories() {
+        if constexpr (!is_hosted) return {};
+        else
+            return guarded("the file policy",
+                           [&] { return Policies::sync_machine_directories(options_); });
     }
     void end_sync() {
         auto bad = compaction_.database()->end_sync();
@@ -815,7 +824,8 @@ private:
     bool install() {
         auto const* const head = receiver_.loaded();
         if (!head || machine_.is_busy() || (maker_ && maker_->uses_machine())) return false;
-        if (machine_.is_checking() || is_syncing() || !loading_.may_install(is_saving()))
+        if (machine_.is_checking() || compaction_.is_syncing() ||
+            !loading_.may_install(is_saving()))
             return false;
         failure bad;
         auto there = decode_configurations<rules_of<Policies>>(head->base.configurations, bad);
