@@ -29,6 +29,7 @@
 #include <quorate/driver/snapshots/divergence_monitor.hpp>
 #include <quorate/driver/snapshots/load_strategy.hpp>
 #include <quorate/driver/snapshots/log_retention.hpp>
+#include <quorate/driver/snapshots/outgoing_snapshots.hpp>
 #include <quorate/driver/snapshots/pause_warning.hpp>
 #include <quorate/driver/snapshots/snapshot_failures.hpp>
 #include <quorate/driver/snapshots/snapshot_maker.hpp>
@@ -36,7 +37,6 @@
 #include <quorate/driver/snapshots/snapshot_receiver.hpp>
 #include <quorate/driver/snapshots/snapshot_rejections.hpp>
 #include <quorate/driver/snapshots/snapshot_schedule.hpp>
-#include <quorate/driver/snapshots/snapshot_sender.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/driver/snapshots/snapshot_space.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
@@ -262,7 +262,7 @@ public:
                 receiver_.fetch(*r);
         for (auto& p : std::exchange(chunks_, {})) {
             if (std::holds_alternative<messages::chunk_request>(p.message.body))
-                take_question(p.message);
+                take_request(p.message);
             else take_chunk(std::move(p));
         }
         for (auto const& s : pump_.take_saved()) {
@@ -283,7 +283,7 @@ public:
         if (schedule().is_held_too_long(is_held, machine_.applied_bytes())) leave_slowest();
         if (is_held) cut_log();
         schedule().applied(machine_.applied(), raft.last_index());
-        if (sender_) sender_->expire(pump_.now());
+        outgoing_.expire(pump_.now());
         if (auto* const database = compaction_.database()) settle_database(*database);
         else if (is_hosted) drop_outdated_fetch();
         replace_untyped_snapshot();
@@ -301,7 +301,9 @@ public:
         if (!is_at_work()) return 0;
         auto const bytes = compaction_.idle_bytes(progress(), machine_.has_points());
         if (bytes == 0 || is_busy() || is_saving() || is_receiving() || is_due()) return 0;
-        if (rests_since_ || is_sending() || readers_.is_lending()) return 0;
+        if (rests_since_ != instant::max() || outgoing_.is_sending(pump_.now()) ||
+            readers_.is_lending())
+            return 0;
         return deadline() == instant::max() ? bytes : 0;
     }
 
@@ -311,7 +313,7 @@ public:
         if (!is_at_work())
             return which == lane::save && maker_ && maker_->must_finish() && maker_->start_job();
         if (which == lane::fetch) return begin_fetch_job();
-        if (which == lane::send) return begin_send_job();
+        if (which == lane::send) return outgoing_.begin(network_, pump_.now());
         if (which == lane::lend)
             return readers_.begin(shelf_, schedule().newest(), check_rate(), pump_.now());
         return begin_save_job();
@@ -336,18 +338,16 @@ public:
         if constexpr (is_hosted) set_queued(which, false);
         if (which == lane::save) run_save_job();
         else if (which == lane::fetch) receiver_.run(machine_.hosted());
-        else if (which == lane::send) sender_->run();
+        else if (which == lane::send) outgoing_.run();
         else readers_.run();
     }
     void end(lane which) {
         if (which == lane::save) return end_save_job();
         if (which == lane::fetch) return end_fetch_job();
         if (which == lane::lend) return lose(readers_.end(pump_.now()));
-        auto const sent = sender_->end(*pump_.raft(), network_, pump_.now());
-        if (sent)
-            pump_.step([&](auto& core, auto&) { core.snapshot_sent(sent->first, sent->second); });
-        if (sender_->queue().places().empty()) receiver_.tidy();
-        lose(sender_->take_failure());
+        auto const read = outgoing_.end(pump_, network_);
+        if (!outgoing_.has_receivers()) receiver_.tidy();
+        lose(read);
     }
     /// Whether the job that has just begun in the lane `save` needs the machine for itself.
     bool uses_machine() const {
@@ -358,11 +358,11 @@ public:
     /// Is a job under way, in any lane?
     bool is_busy() const {
         return (maker_ && (maker_->runs() || maker_->must_finish())) || receiver_.is_busy() ||
-               (sender_ && sender_->is_busy()) || readers_.is_busy() || compaction_.is_syncing() ||
+               outgoing_.is_busy() || readers_.is_busy() || compaction_.is_syncing() ||
                (loading_.is_loading() && loading_.load().runs());
     }
     instant deadline() const {
-        auto at = sender_ ? sender_->deadline() : instant::max();
+        auto at = outgoing_.deadline();
         if constexpr (can_rest<Policies>) {
             at = std::min(at, compaction_.postponed_until(pump_.now(), machine_.applied_bytes()));
             at = std::min(at, space_.deadline(pump_.now()));
@@ -375,7 +375,7 @@ public:
     void release_memory() {
         shelf_.end_start();
         if (!is_saving()) maker_.reset();
-        if (!is_sending()) sender_.reset();
+        outgoing_.release_memory(pump_.now());
         readers_.release_memory();
         callers_.release_memory();
     }
@@ -395,7 +395,6 @@ private:
     kept_snapshots kept() const {
         return compaction_.kept(pump_.raft()->stable_index(), is_saving());
     }
-    bool is_sending() const { return sender_ && !sender_->is_idle(pump_.now()); }
     static constexpr std::uint32_t chunk_bytes() {
         using store = typename Policies::snapshot_store;
         if constexpr (requires { store::chunk_bytes; }) return store::chunk_bytes;
@@ -403,7 +402,7 @@ private:
     }
     void set_queued(lane which, bool is_queued) {
         if (which == lane::fetch) is_fetch_queued_ = is_queued;
-        if (which == lane::send) is_send_queued_ = is_queued;
+        if (which == lane::send) outgoing_.set_queued(is_queued);
         if (which == lane::save && compaction_.database())
             compaction_.database()->set_queued(is_queued);
     }
@@ -411,7 +410,7 @@ private:
     void note_queues() {
         receiver_.note_queued(is_fetch_queued_, pump_.now(), options_.core.election_timeout);
         pump_.note_queued_snapshots([this](node_id to) {
-            return is_send_queued_ || network_.host().is_snapshot_queued(to);
+            return outgoing_.is_queued() || network_.host().is_snapshot_queued(to);
         });
     }
     bool is_at_work() const { return pump_.works() && !is_stopped_; }
@@ -425,9 +424,12 @@ private:
     /// snapshot, a disk that is full, or one that lags: then this point has no snapshot here.
     void pass_missed_point() {
         machine_.save_each(schedule().spacing());
-        if (!machine_.is_at_point()) return void(rests_since_.reset());
-        if (!rests_since_) rests_since_ = pump_.now();
-        bool const is_late = *rests_since_ + options_.core.heartbeat_interval <= pump_.now();
+        if (!machine_.is_at_point()) {
+            rests_since_ = instant::max();
+            return;
+        }
+        if (rests_since_ == instant::max()) rests_since_ = pump_.now();
+        bool const is_late = rests_since_ + options_.core.heartbeat_interval <= pump_.now();
         if (!is_late && !is_saving() && !waits_for_space() && schedule().may_begin(pump_.now()) &&
             receiver_.is_tidy(kept()))
             return;
@@ -491,23 +493,11 @@ private:
         network_.send(snapshot_rejections::report(*pump_.raft(), r));
         return true;
     }
-    void take_rejection(message const& m, log_index snapshot) {
-        auto const text = rejections_.take(m, snapshot);
-        if (text.empty()) return;
-        shelf_.note_rejected(machine_.traits());
-        report_difference(snapshot, text);
-    }
     void end_load() {
         auto const load = loading_.take_load();
         if (auto const r = load->rejected(); r && is_at_work())
             network_.send(snapshot_rejections::report(*pump_.raft(), *r));
         load->end(pump_, machine_, says_);
-    }
-    bool begin_send_job() {
-        if (!sender_ || !sender_->begin(pump_.now())) return false;
-        // Both came with protocol version 6.
-        sender_->adapt_head([this](member_id to) { return network_.retries_chunks(to); });
-        return true;
     }
 
     std::uint64_t check_rate() const {
@@ -535,10 +525,7 @@ private:
         now.of = r ? 2 * r->what.digest.bytes : 0;
         failures_.describe(now);
         now.differences = divergence_.differences();
-        if (sender_)
-            for (auto const& p : sender_->queue().places())
-                now.sends.push_back(
-                    {p.who.id, p.sent, p.what.digest.bytes, !sender_->queue().has_turn(p.who)});
+        outgoing_.describe(now);
         if (!machine_.is_busy() && machine_.applied() && !options_.witness) {
             bool const not_compared = !is_comparable() || machine_.past().payload_bytes == 0;
             if (not_compared != says_.board().now().not_compared)
@@ -653,19 +640,13 @@ private:
         auto const& newest = schedule().newest();
         return {newest.at, newest.digest.bytes, took};
     }
-    /// Who is left alone gets no answer. So it begins anew when it is offered a snapshot again. Nor
-    /// does a node that is no member, such as one that was removed: the state is not for it, and it
-    /// would take the turn of a member.
-    void take_question(message const& m) {
-        auto const* members = pump_.raft()->configuration();
-        if (!members || !members->is_member(m.from)) return;
-        auto const& request = std::get<messages::chunk_request>(m.body);
-        if (snapshot_rejections::is_report(request))
-            return take_rejection(m, request.snapshot.at.index);
-        auto const from = pump_.raft()->progress_of(m.from);
-        if (from && from->left_alone) return;
-        auto const until = sender_.get_or_make(shelf_, options_).take(m, pump_.now());
-        schedule().sends(request.snapshot, until);
+    void take_request(message const& m) {
+        auto const& snapshot = std::get<messages::chunk_request>(m.body).snapshot;
+        auto const taken = outgoing_.take(m, *pump_.raft(), shelf_, options_, pump_.now());
+        if (taken.needed_until) schedule().sends(snapshot, *taken.needed_until);
+        if (taken.rejection.empty()) return;
+        shelf_.note_rejected(machine_.traits());
+        report_difference(snapshot.at.index, taken.rejection);
     }
     /// An older sender drops the chunks that its queue refuses, so its window must not grow.
     void take_chunk(parcel&& p) {
@@ -743,7 +724,7 @@ private:
         unlisted_snapshots const others{
             .received_bytes = std::min(receiver_.open_bytes(), receiver_.done()),
             .unremoved_bytes = now.is_tidy ? receiver_.unremoved_bytes() : 0,
-            .is_sent = receiver_.has_unremoved() && is_sending(),
+            .is_sent = receiver_.has_unremoved() && outgoing_.is_sending(pump_.now()),
             .last_count = space_.copies()};
         space_.set_copies(compaction_.count_copies(now, others));
     }
@@ -803,9 +784,8 @@ private:
         database.observe(progress(), fetch ? fetch->what.at.index : log_index{},
                          pump_.has_stranded_member());
         auto const members = needs_of_members();
-        bool const has_receiver = sender_ && !sender_->queue().places().empty();
         auto const next = database.compact(schedule(), progress(), members,
-                                           {has_receiver, readers_.is_lending()});
+                                           {outgoing_.has_receivers(), readers_.is_lending()});
         if (next.leaves_slowest) leave_slowest();
         pump_.step([&](auto& core, auto& effects) {
             if (!schedule().newest().at.index) core.forget_snapshot(compaction_.state_bytes());
@@ -861,21 +841,19 @@ private:
     pause_warning pause_warning_;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
     std::atomic<bool> is_fetch_queued_{false};
-    std::atomic<bool> is_send_queued_{false};
     core::on_demand<store_history> history_;  ///< also reads the options before `shelf_`
     snapshot_shelf<Policies> shelf_;
     compaction_strategy compaction_;
     snapshot_space space_;
     core::on_demand<snapshot_maker<Policies>> maker_;
     snapshot_receiver<Policies> receiver_;
-    core::on_demand<snapshot_sender<Policies>> sender_;
+    outgoing_snapshots<Policies> outgoing_;
     snapshot_readers<Policies> readers_;
     snapshot_waiters callers_;
-    std::vector<parcel> chunks_;          ///< of this batch
-    std::optional<instant> rests_since_;  ///< the machine, at a point
+    std::vector<parcel> chunks_;            ///< of this batch
+    instant rests_since_ = instant::max();  ///< the machine, if it is at a point
     divergence_monitor divergence_;
     snapshot_failures failures_;
-    snapshot_rejections rejections_;
 };
 
 }  // namespace quorate::inline v1::driver
