@@ -49,7 +49,23 @@ public:
         std::uint64_t uncertain = 0;  ///< the part of `bytes` that may go to another file system
     };
 
+    /// How a replica stores its state; see `copy_target`.
+    struct storage {
+        bool is_hosted = false;
+        bool is_durable = false;
+        bool shares_files = false;
+        bool loads_in_place = false;
+        bool has_separate_snapshots = false;
+    };
+    /// What a received snapshot would replace.
+    struct contents {
+        bool is_new_replica = false;
+        std::uint64_t state_bytes = 0;
+    };
+
     explicit snapshot_space(duration election_timeout) : timeout_{election_timeout} {}
+    snapshot_space(duration election_timeout, storage s)
+        : timeout_{election_timeout}, storage_{s} {}
 
     /// What remains of the transfer of a snapshot of `bytes`. `done` counts the bytes that were
     /// received, and those that were loaded.
@@ -66,6 +82,16 @@ public:
         bool const is_certain =
             is_hosted || to.loads_in_place || (to.is_new_replica && !to.has_separate_snapshots);
         return {rest, kind, is_certain ? 0 : std::min(rest, all - bytes)};
+    }
+    /// The rest of such a transfer to this replica.
+    transfer remaining_transfer(std::uint64_t bytes, std::uint64_t done, contents replica) const {
+        copy_target const to{.is_new_replica = replica.is_new_replica,
+                             .state_bytes = replica.state_bytes,
+                             .is_durable = storage_.is_durable,
+                             .shares_files = storage_.shares_files,
+                             .loads_in_place = storage_.loads_in_place,
+                             .has_separate_snapshots = storage_.has_separate_snapshots};
+        return remaining_transfer(bytes, done, to, storage_.is_hosted);
     }
 
     /// The monitor must live as long as this object is used.
@@ -96,7 +122,10 @@ public:
     /// copies and a new measurement. A save that `compacts` the log then gets all that is left,
     /// because the state may be smaller than the estimate.
     verdict reserve_save(std::uint64_t bytes, bool compacts, instant now) {
-        if (!is_measured()) return {};
+        // Nobody knows beforehand which files can be linked, so such a save is only limited.
+        if (storage_.shares_files) bytes = 0;
+        // A host's reserve covers its small regular snapshots.
+        if (!is_measured() || (storage_.is_hosted && compacts && is_small(bytes))) return {};
         save_.get_or_make();
         auto const missing = disk_->missing(bytes, copy_kind::temporary);
         if (missing != 0 && must_wait(bytes, compacts, now)) {
@@ -154,6 +183,23 @@ public:
         is_transfer_refused_ = is_new && missing != 0;
         if (is_transfer_refused_) disk_->measure_soon();
         else disk_->set_reserved(transfer_->reserved, rest.bytes);
+        return missing;
+    }
+    /// Adjusts the reservation to the receiver's progress. If the rest does not fit, it ends the
+    /// transfer and returns the missing bytes. Call it in each batch.
+    template <class Receiver>
+    std::uint64_t update_transfer(Receiver& receiver, contents replica, instant now) {
+        if (receiver.is_finishing()) return 0;
+        std::uint64_t missing = 0;
+        if (auto const bytes = receiver.open_bytes(); bytes != 0) {
+            auto const rest = remaining_transfer(bytes, receiver.done(), replica);
+            missing = reserve_transfer(rest, receiver.is_busy(), now);
+            // A load that had room when it began runs to its end.
+            if (missing == 0 || (receiver.has_machine() && rest.uncertain == 0)) return 0;
+            if (receiver.has_machine()) receiver.stop();
+            else receiver.settled();
+        }
+        on_transfer_ended();
         return missing;
     }
     bool is_transfer_refused() const { return is_transfer_refused_; }
@@ -237,6 +283,7 @@ private:
     std::uint64_t copies_ = 0;  ///< its share of the monitor's sum
     core::on_demand<save_state> save_;
     core::on_demand<transfer_state> transfer_;
+    storage storage_;
     bool is_save_refused_ = false;
     bool is_transfer_refused_ = false;
     bool has_run_out_ = false;  ///< of space during a load, so uncertain bytes come here

@@ -24,7 +24,6 @@
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/compaction_facts.hpp>
 #include <quorate/driver/snapshots/compaction_strategy.hpp>
-#include <quorate/driver/snapshots/copy_cost.hpp>
 #include <quorate/driver/snapshots/database_compaction.hpp>
 #include <quorate/driver/snapshots/divergence_monitor.hpp>
 #include <quorate/driver/snapshots/load_strategy.hpp>
@@ -82,11 +81,10 @@ public:
           machine_{machine},
           files_warning_{driver::file_policy_warning(options)},
           loading_{machine.traits()},
-          is_separate_{driver::has_separate_snapshots(options)},
+          space_{options.core.election_timeout, storage_of(options, machine.traits())},
           history_{make_history(options, machine.traits())},
           shelf_{std::move(options.snapshots)},
           compaction_{compaction_strategy::choose(options, machine.hosted(), shelf_)},
-          space_{options.core.election_timeout},
           receiver_{shelf_, options.witness} {
         if (history()) shelf_.attach(*history_);
     }
@@ -258,7 +256,8 @@ public:
         if (keeps_log() && options_.snapshot_log_bytes <= machine_.applied_bytes())
             warn_of_kept_log();
         if (auto const r = pump_.take_fetch(); r && may_replace_log() && !repeat_rejection(*r))
-            if (space_.may_fetch(remaining_transfer(r->what.digest.bytes, 0), pump_.now()))
+            if (space_.may_fetch(space_.remaining_transfer(r->what.digest.bytes, 0, contents()),
+                                 pump_.now()))
                 receiver_.fetch(*r);
         for (auto& p : std::exchange(chunks_, {})) {
             if (std::holds_alternative<messages::chunk_request>(p.message.body))
@@ -541,8 +540,10 @@ private:
             receiver_.is_guarding())
             return;
         bool const is_short = is_hosted && space_.would_be_low(bytes_needed());
-        auto const room =
-            schedule().newest().at.index < at ? reserve_save() : snapshot_space::verdict{};
+        snapshot_space::verdict room;
+        if (schedule().newest().at.index < at)
+            room = space_.reserve_save(bytes_needed(), compaction_.has_regular_snapshots(),
+                                       pump_.now());
         machine_.pass_point();
         if (room.must_wait) return schedule().hurry();
         if (schedule().begun(machine_.applied_bytes())) callers_.on_begun();
@@ -672,29 +673,19 @@ private:
 
     // ---- reservations (rule: copies-reserve-their-bytes)
 
-    snapshot_space::verdict reserve_save() {
-        // Nobody knows beforehand which files can be linked, so such a save is only limited.
-        auto const bytes = machine_.traits().linking ? 0 : bytes_needed();
-        // A host's reserve covers its small regular snapshots.
-        bool const is_regular = compaction_.has_regular_snapshots();
-        if (is_hosted && is_regular && space_.is_small(bytes)) return {};
-        return space_.reserve_save(bytes, is_regular, pump_.now());
+    [[gnu::cold]] static snapshot_space::storage storage_of(node_options<Policies> const& options,
+                                                            machine_traits const& machine) {
+        return {is_hosted, machine.is_durable, machine.linking != nullptr, machine.loads_in_place,
+                driver::has_separate_snapshots(options)};
+    }
+    snapshot_space::contents contents() const {
+        return {!pump_.raft()->last_index(), compaction_.state_bytes()};
     }
     [[gnu::cold]] bool begin_import_job() {
         auto const room = space_.reserve_import();
         if (room.must_wait || !maker_->start_job()) return false;
         maker_->limit_to(room.bytes_max);
         return true;
-    }
-    snapshot_space::transfer remaining_transfer(std::uint64_t bytes, std::uint64_t done) const {
-        auto const& traits = machine_.traits();
-        copy_target const to{.is_new_replica = !pump_.raft()->last_index(),
-                             .state_bytes = compaction_.state_bytes(),
-                             .is_durable = traits.is_durable,
-                             .shares_files = traits.linking != nullptr,
-                             .loads_in_place = traits.loads_in_place,
-                             .has_separate_snapshots = is_separate_};
-        return snapshot_space::remaining_transfer(bytes, done, to, is_hosted);
     }
     bool begin_fetch_job() {
         auto const& raft = *pump_.raft();
@@ -735,18 +726,9 @@ private:
         } else {
             space_.on_save_ended();
         }
-        auto const bytes = receiver_.open_bytes();
         if (compaction_.has_copies()) count_copies();
-        if (receiver_.is_finishing()) return;
-        if (bytes == 0) return space_.on_transfer_ended();
-        auto const rest = remaining_transfer(bytes, receiver_.done());
-        auto const missing = space_.reserve_transfer(rest, receiver_.is_busy(), pump_.now());
-        // A load that had room when it began runs to its end.
-        if (missing == 0 || (receiver_.has_machine() && rest.uncertain == 0)) return;
-        if (receiver_.has_machine()) receiver_.stop();
-        else receiver_.settled();
-        space_.on_transfer_ended();
-        fail_transfer(lack_of_space(missing));
+        if (auto const missing = space_.update_transfer(receiver_, contents(), pump_.now()))
+            fail_transfer(lack_of_space(missing));
     }
 
     // ---- a database that takes the place of regular snapshots (rule: sync-precedes-compaction)
@@ -835,16 +817,16 @@ private:
     char const* files_warning_;  ///< reads the options, before `shelf_` takes them
     /// The small members that follow fit into its padding.
     [[no_unique_address]] load_strategy<Policies> loading_;
-    bool is_separate_;
     bool is_stopped_ = false;
     bool has_untyped_snapshot_ = false;
     pause_warning pause_warning_;
     /// The lane's job waits in a host's queue. The job resets that when it starts.
     std::atomic<bool> is_fetch_queued_{false};
-    core::on_demand<store_history> history_;  ///< also reads the options before `shelf_`
+    // These also read the options before `shelf_`.
+    snapshot_space space_;
+    core::on_demand<store_history> history_;
     snapshot_shelf<Policies> shelf_;
     compaction_strategy compaction_;
-    snapshot_space space_;
     core::on_demand<snapshot_maker<Policies>> maker_;
     snapshot_receiver<Policies> receiver_;
     outgoing_snapshots<Policies> outgoing_;

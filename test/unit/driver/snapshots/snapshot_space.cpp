@@ -184,4 +184,35 @@ BOOST_AUTO_TEST_CASE(only_a_host_knows_where_the_second_copy_goes) {
     BOOST_TEST(snapshot_space::remaining_transfer(100, 30, to, true).uncertain == 0U);
 }
 
+BOOST_FIXTURE_TEST_CASE(a_save_that_makes_hard_links_reserves_nothing, two_replicas) {
+    measure(1000);
+    driver::snapshot_space linking{1s, {.shares_files = true}};
+    linking.attach(disk);
+    BOOST_TEST(!linking.reserve_save(400, false, now).must_wait);
+    BOOST_TEST(disk.reserved() == 0U);
+}
+
+BOOST_FIXTURE_TEST_CASE(a_transfer_that_does_not_fit_is_ended, two_replicas) {
+    struct fake_receiver {
+        static bool is_finishing() { return false; }
+        static bool is_busy() { return false; }
+        static bool has_machine() { return false; }
+        static std::uint64_t done() { return 0; }
+        std::uint64_t open_bytes() const { return bytes; }
+        void stop() { bytes = 0; }
+        void settled() { bytes = 0; }
+        std::uint64_t bytes;
+    };
+    measure(1000);
+    fake_receiver fitting{400};
+    BOOST_TEST(a.update_transfer(fitting, {}, now) == 0U);
+    fake_receiver too_large{2000};
+    BOOST_TEST(b.update_transfer(too_large, {}, now) != 0U);
+    BOOST_TEST(too_large.bytes == 0U);
+    BOOST_TEST(disk.reserved() == 400U);
+    fitting.settled();
+    a.update_transfer(fitting, {}, now);
+    BOOST_TEST(disk.reserved() == 0U);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
