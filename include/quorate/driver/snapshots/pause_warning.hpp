@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <quorate/driver/machine/machine_traits.hpp>
 #include <quorate/time.hpp>
 #include <string>
 
@@ -17,6 +18,10 @@ namespace quorate::inline v1::driver {
 /// doubling of that limit. Pure.
 class pause_warning {
 public:
+    /// False for the checkpoint of a database, to which neither remedy of the warning applies.
+    static bool applies_to(machine_traits const& machine) {
+        return !machine.freezes || !(machine.is_durable || machine.loads_in_place);
+    }
     /// Empty if there is nothing new to report.
     [[gnu::cold]] std::string after(duration pause) {
         auto const ms = pause / std::chrono::milliseconds{1};

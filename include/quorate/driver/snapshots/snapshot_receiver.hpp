@@ -20,6 +20,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/message.hpp>
+#include <quorate/node/status.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
@@ -114,6 +115,11 @@ public:
     /// core waits.
     std::uint64_t done() const {
         return is_wanted() ? now_->received + loading_.bytes.load(std::memory_order_relaxed) : 0;
+    }
+    void describe(snapshot_status& status) const {
+        status.from = wanted_ ? wanted_->from.id : node_id{};
+        status.done = done();
+        status.of = wanted_ ? 2 * wanted_->what.digest.bytes : 0;
     }
 
     /// The size of the snapshot that is being written or loaded; 0 before the store has told how

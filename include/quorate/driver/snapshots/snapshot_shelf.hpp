@@ -159,6 +159,15 @@ public:
     std::optional<log_base> const& anew() const { return start_->anew; }
     /// How far the machine has come by itself; none if it was loaded.
     log_index held() const { return start_->held; }
+    /// The last entry that the machine's state includes, whether it was loaded or not.
+    log_index restored_index() const { return held() ? held() : restored().newest.at.index; }
+    /// Reads the newest snapshot, if there is one, for a machine that shares files with it.
+    [[gnu::cold]] failure verify_shared_files(work_progress& progress) {
+        if (!restored().newest.at.index) return {};
+        auto bad = verify(restored().newest, progress, true);
+        if (bad.code == errc::store_corrupt) return shared_damage(bad.text);
+        return bad;
+    }
     /// snapshot_head::payload_bytes of the state with which the node begins.
     std::uint64_t payload_bytes() const {
         if (start_->held) return start_->held_payload_bytes;

@@ -96,12 +96,8 @@ public:
         return guarded("the snapshot store", [&] {
             auto bad = shelf_.restore(log, machine_.hosted(), progress, options_.replace_data);
             // No later save compares a database's shared files with this snapshot.
-            auto const& newest = shelf_.restored().newest;
-            if (!bad && !compaction_.has_regular_snapshots() && machine_.traits().linking &&
-                newest.at.index) {
-                bad = shelf_.verify(newest, progress, true);
-                if (bad.code == errc::store_corrupt) return shared_damage(bad.text);
-            }
+            if (!bad && !compaction_.has_regular_snapshots() && machine_.traits().linking)
+                bad = shelf_.verify_shared_files(progress);
             if (!is_hosted && !bad && given_up) bad = shelf_.remove_restored(given_up);
             return bad || !was_cut_off(log) ? bad : shelf_.remove_imports();
         });
@@ -119,9 +115,7 @@ public:
     /// See snapshot_shelf.
     std::optional<log_base> const& anew() const { return shelf_.anew(); }
     /// After `restore`: the last entry that the state of the machine includes.
-    log_index restored_index() const {
-        return shelf_.held() ? shelf_.held() : shelf_.restored().newest.at.index;
-    }
+    log_index restored_index() const { return shelf_.restored_index(); }
     std::uint64_t payload_bytes() const { return shelf_.payload_bytes(); }
     /// Goes on with what was restored, and this log. Gives the newest snapshot, and how far the
     /// machine has come by itself, if it was not loaded.
@@ -514,14 +508,11 @@ private:
     snapshot_status const& shown() const { return says_.board().now().snapshots; }
     /// Tells the status, if it has changed.
     void show() {
-        auto const& r = receiver_.wanted();
         snapshot_status now;
         now.newest = schedule().newest().at.index;
         now.bytes = compaction_.state_bytes();
         now.saved = bytes_saved();
-        now.from = r ? r->from.id : node_id{};
-        now.done = receiver_.done();
-        now.of = r ? 2 * r->what.digest.bytes : 0;
+        receiver_.describe(now);
         failures_.describe(now);
         now.differences = divergence_.differences();
         outgoing_.describe(now);
@@ -584,10 +575,7 @@ private:
         callers_.on_ended(errc::ok, report);
     }
     void warn_of_pause() {
-        auto const& traits = machine_.traits();
-        // Neither remedy applies to the checkpoint of a database.
-        if (options_.witness || (traits.freezes && (traits.is_durable || traits.loads_in_place)))
-            return;
+        if (options_.witness || !pause_warning::applies_to(machine_.traits())) return;
         if (auto const text = pause_warning_.after(maker_->pause()); !text.empty())
             says_.tell(events::machine_warning{{text}, options_.id});
     }
