@@ -9,6 +9,7 @@
 #include <deque>
 #include <map>
 #include <quorate/core/rest.hpp>
+#include <quorate/core/stall.hpp>
 #include <quorate/hosting/disk_watch.hpp>
 #include <quorate/sim/fleet.hpp>
 #include <quorate/sim/fleet_operator.hpp>
@@ -30,7 +31,8 @@ public:
 
     /// Each group that has a quorum on the serving hosts commits a write within 5 election
     /// timeouts from now, or from `start` if that is later. A group that is refused with queue_full
-    /// gets that time again.
+    /// gets that time again. If its quorum waits for a snapshot, two stalls come on top: a chunk
+    /// that was lost before may be taken for a queued one once (rule: waiting-is-not-a-timeout).
     void commits(instant start = {}) {
         auto& probes = probes_.emplace_back();
         for (auto& g : fleet_.groups())
@@ -116,6 +118,7 @@ private:
     struct probe {
         instant since;
         std::size_t tries = 0;
+        bool awaits_snapshot = false;  ///< or has done so
         bool has_committed = false;
     };
 
@@ -141,12 +144,23 @@ private:
                              " is slow or hangs" + story_of(*g));
         sick_ = 0;
     }
-    bool has_quorum(fleet_group& g) {
+    template <class Counts>
+    static bool has_quorum_of(fleet_group& g, Counts counts) {
         bool has = true;
         g.oracle().for_each_effective_rule([&](decision_rule const& rule) {
-            has = has && decides(rule, [&](member_id m) { return is_healthy(m.id.value); });
+            has = has && decides(rule, [&](member_id m) { return counts(m.id.value); });
         });
-        return has || is_whole();
+        return has;
+    }
+    bool has_quorum(fleet_group& g) {
+        return has_quorum_of(g, [this](std::size_t n) { return is_healthy(n); }) || is_whole();
+    }
+    bool quorum_awaits_snapshot(fleet_group& g) {
+        auto const receives = [&](std::size_t n) {
+            return g.started(n) && g.status(n).snapshots.from;
+        };
+        return std::ranges::any_of(g.replicas(), receives) &&
+               !has_quorum_of(g, [&](std::size_t n) { return is_healthy(n) && !receives(n); });
     }
     bool is_whole() const {
         for (std::size_t n = 1; n <= fleet_.size(); ++n)
@@ -167,7 +181,9 @@ private:
         if (p->has_committed) return;
         auto all = fleet_.refresh(g).replicas();
         std::erase_if(all, [this](auto n) { return n == sick_ || fleet_.is_witness_host(n); });
-        if (p->since + fleet_.timeouts(5) < now())
+        p->awaits_snapshot = p->awaits_snapshot || quorum_awaits_snapshot(g);
+        int const stalls = p->awaits_snapshot ? 2 : 0;
+        if (p->since + fleet_.timeouts(5 + stalls * core::stall_timeouts) < now())
             return g.oracle().fail("O23: commits no write within 5 election timeouts" +
                                    story_of(g));
         if (all.empty()) return;
