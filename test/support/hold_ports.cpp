@@ -10,5 +10,6 @@ int main() {
     kv_client::free_ports const ports{28};
     for (auto const port : ports) std::printf("%d\n", port);
     if (std::fflush(stdout) != 0) return 1;
-    while (std::getchar() != EOF) {}
+    while (std::getchar() != EOF) {
+    }
 }
