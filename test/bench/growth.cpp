@@ -13,6 +13,7 @@
 #include <utility>
 #include <vector>
 #include "long_log.hpp"
+#include "member_growth.hpp"
 #include "nodes.hpp"
 
 namespace {
@@ -28,57 +29,64 @@ point median_of_three(settings const& how) {
 
 constexpr std::array<char const*, 2> stores{"disk", "memory"};
 
-/// Prints a line for each of `stores`, and returns their rates. The last column is the CPU time of
-/// one write, divided by `size`.
-std::array<double, 2> measure_cluster(char const* unit, std::size_t size, settings const& how) {
+/// Prints a line for each of `stores`, and returns their measurements. The last column is the CPU
+/// time of one write, divided by `size`.
+std::array<point, 2> measure_cluster(char const* unit, std::size_t size, settings const& how) {
     auto const print = [&](char const* store, point const& p) {
         std::printf("%8zu %-8s %-7s %5u %11.0f %9.0f %9.0f %10.3f\n", size, unit, store, p.width,
                     p.per_second, p.p50, p.p99, p.each.cpu / static_cast<double>(size));
         std::fflush(stdout);
-        return p.per_second;
+        return p;
     };
     return {print(stores[0], median_of_three<quorate::default_policies>(how)),
             print(stores[1], median_of_three<in_memory>(how))};
 }
 
-/// How many times as long a write takes at ten times the size.
+/// By how much a figure grows at ten times the size.
 struct growth_ratio {
     std::string what;
     double times;
+    double most;
 };
 
 void clusters(settings const& usual) {
     std::printf("%25s %5s %11s %9s %9s %10s\n", "", "W", "per second", "p50 us", "p99 us",
                 "CPU us/unit");
     std::vector<growth_ratio> ratios;
-    auto const compare = [&](std::string const& what, char const* unit, std::size_t small,
-                             std::size_t large, std::uint32_t width, auto resize) {
-        auto how = usual;
-        how.widths = {width};
-        resize(how, small);
-        auto const small_rates = measure_cluster(unit, small, how);
-        resize(how, large);
-        auto const large_rates = measure_cluster(unit, large, how);
-        double const to_ten = 10 * static_cast<double>(small) / static_cast<double>(large);
+    for (std::uint32_t const width : {1U, 256U}) {
+        auto const measure = [&](std::size_t members) {
+            auto how = usual;
+            how.widths = {width};
+            how.members = members;
+            return measure_cluster("members", members, how);
+        };
+        auto const small = measure(3);
+        auto const large = measure(32);
         for (std::size_t i = 0; i < stores.size(); ++i)
-            ratios.push_back({what + ", " + stores[i] + ", W=" + std::to_string(width),
-                              to_ten * small_rates[i] / large_rates[i]});
+            ratios.push_back({std::string{"members, "} + stores[i] + ", W=" +
+                                  std::to_string(width) + ": a write's CPU time for each member",
+                              member_growth({3, small[i].each.cpu}, {32, large[i].each.cpu}),
+                              member_growth_max});
+    }
+    auto const measure = [&](std::size_t kib) {
+        auto how = usual;
+        how.widths = {16};
+        how.payload_bytes = kib << 10U;
+        return measure_cluster("KiB", kib, how);
     };
-    for (std::uint32_t const width : {1U, 256U})
-        compare("members", "members", 3, 32, width,
-                [](settings& how, std::size_t members) { how.members = members; });
-    compare("command size", "KiB", 102, 1024, 16,
-            [](settings& how, std::size_t kib) { how.payload_bytes = kib << 10U; });
+    auto const small = measure(102);
+    auto const large = measure(1024);
+    for (std::size_t i = 0; i < stores.size(); ++i)
+        ratios.push_back({std::string{"command size, "} + stores[i] + ", W=16: a write's time",
+                          1020.0 / 1024 * small[i].per_second / large[i].per_second,
+                          long_log::aim});
 
     auto const print = [](char const* indent, growth_ratio const& r) {
-        std::printf("%sTen times the %s: a write takes %.1f times as long (aim: at most %.0f)\n",
-                    indent, r.what.c_str(), r.times, long_log::aim);
+        std::printf("%sTen times the %s grows %.1f times (at most %.1f)\n", indent, r.what.c_str(),
+                    r.times, r.most);
     };
-    std::printf(
-        "The ratios are those of the rates, scaled to a factor of ten (by 30/32 for the members).\n"
-        "All members share this machine's CPUs and disk.\n");
     for (auto const& r : ratios) print("", r);
-    std::erase_if(ratios, [](growth_ratio const& r) { return r.times <= long_log::aim; });
+    std::erase_if(ratios, [](growth_ratio const& r) { return r.times <= r.most; });
     std::printf("Short of its target:\n%s", ratios.empty() ? "  nothing\n" : "");
     for (auto const& r : ratios) print("  ", r);
     std::fflush(stdout);
