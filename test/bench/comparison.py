@@ -11,6 +11,7 @@ import tempfile
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NoReturn, TypeVar
 
+from bounds import Bound
 from cluster import Client, Json, skip
 from groups import Parts, take_turns
 from service import Clusters
@@ -59,8 +60,8 @@ class Comparison(Parts):
         self.run(self.given.only)
         sys.exit(3 if self.shortfalls else 0)
 
-    def judge(self, what: str, found: list[float], least: float) -> None:
-        self.report(f"{what}: {spread(found)}", statistics.median(found) >= least, str(least))
+    def judge(self, what: str, found: list[float], bound: Bound) -> None:
+        self.report(f"{what}: {spread(found)}", bound.allows(statistics.median(found)), str(bound))
 
     @contextlib.contextmanager
     def clusters(self, program: str) -> Iterator[None]:

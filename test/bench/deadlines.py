@@ -4,7 +4,7 @@
 """Measures the replicated clock and deadlines, in under five minutes (doc/speed.md).
 
 BIN has the program bench_deadlines. Each cluster has three processes, which sync their logs. Exits
-with 3 if a figure misses its target. Needs Linux, and a system that runs nothing else."""
+with 3 if a figure is out of bounds (bounds.py). Needs Linux, and an otherwise idle system."""
 import argparse
 import contextlib
 import pathlib
@@ -14,6 +14,7 @@ import tempfile
 import time
 from collections.abc import Iterator, Sequence
 
+import bounds
 from cluster import until
 from cluster.calibration import echo_server_seconds
 from groups import REST_PERIOD, Parts, cpu_seconds
@@ -22,8 +23,6 @@ from hosts import Host, ask_all, each, start_all, three_hosts, total, wait_for_r
 Figures = dict[str, float]
 
 SAMPLES = 1000  # deadlines, for one distribution of delays
-DELAY_MS_MAX = 10  # at p99, beyond one commit
-RATIO_MIN = 0.9
 ROUND_SECONDS = 0.4
 HOUR = 3600
 STAMP_PERIOD = HOUR / 10  # seconds between two idle stamps, when the deadline is an hour away
@@ -115,8 +114,8 @@ class Bench(Parts):
         self.report(f"{what}: a deadline fires after {late['p50_ms']:.2f} / {late['p99_ms']:.2f} "
                     f"ms (p50 / p99; {late['min_ms']:.2f} to {late['max_ms']:.2f}); a commit takes "
                     f"{commit['p50_ms']:.2f} / {commit['p99_ms']:.2f} ms",
-                    late["min_ms"] >= 0 and late["p99_ms"] <= DELAY_MS_MAX + commit["p99_ms"],
-                    f"never early, and within {DELAY_MS_MAX} ms and a commit at p99")
+                    bounds.is_prompt(late, commit),
+                    f"never early, and {bounds.MEDIAN_DELAY} / {bounds.P99_DELAY} ms later")
 
     def writes(self) -> None:
         with self.cluster("timed") as timed, self.cluster("untimed") as untimed:
@@ -143,7 +142,7 @@ class Bench(Parts):
         texts = [f"{writes:,.0f} writes/s ({cpu:.1f} us of CPU each)" for writes, cpu in medians]
         self.report(f"{width} in flight: timed {texts[0]}, untimed {texts[1]}; ratio {ratio:.2f} "
                     f"({min(ratios):.2f} to {max(ratios):.2f} in {len(ratios)} rounds)",
-                    width == 1 or ratio >= RATIO_MIN, str(RATIO_MIN))
+                    width == 1 or bounds.TIMED_RATE.allows(ratio), str(bounds.TIMED_RATE))
 
     def idle_groups(self) -> None:
         """No idle stamp is due within six minutes. So the second minute gets its share of stamps

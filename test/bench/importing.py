@@ -16,10 +16,10 @@ import sys
 import time
 from collections.abc import Callable
 
+from bounds import IMPORT_SPEED
 from cluster import Load, spawn, until
 from notes import NotesCluster, NotesServer
 
-SPEED_MIN = 0.5
 MEMORY_MIB_MAX = 128
 
 
@@ -118,8 +118,8 @@ def main() -> None:
         print(f"{name:24}{median:8.2f} |", *(f"{r[name]:8.2f}" for r in rounds))
     if any(r[name] > MEMORY_MIB_MAX for r in rounds for name in r if name.startswith("memory")):
         sys.exit(f"a node needs over {MEMORY_MIB_MAX} MiB")
-    if medians["speed with the save"] < SPEED_MIN:
-        sys.exit(f"the speed with the save is below {SPEED_MIN}")
+    if not IMPORT_SPEED.allows(medians["speed with the save"]):
+        sys.exit(f"the speed with the save must be {IMPORT_SPEED}")
 
 
 main()

@@ -3,21 +3,21 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Measures snapshots of a large state, and large commands, in about two minutes (doc/speed.md).
 
-BIN has the programs stock, bench_cow_stock and bench_service. Exits with 3 if a figure misses its
-target. Needs Linux, and a system that runs nothing else."""
+BIN has the programs stock, bench_cow_stock and bench_service. Exits with 3 if a figure is out of
+bounds (bounds.py). Needs Linux, and a system that runs nothing else."""
 import argparse
 import concurrent.futures
 import contextlib
 import statistics
 import time
 
+from bounds import SNAPSHOT_PAUSE, Bound
 from cluster import ADD, SERVE, Client, Cluster, Server, run, temporary_folder
 from comparison import Comparison, ratios
 
 ROUND_SECONDS = 2
-PAUSE_RATIO_MIN = 20
-STREAM_RATIO_MIN = 1.4
-HTTP_RATIO_MIN = 0.95
+STREAM_RATIO = Bound(least=1.4)  # these two apply only with --baseline
+HTTP_RATIO = Bound(least=0.95)
 
 
 def longest_write_ms(server: Server) -> float:
@@ -69,9 +69,10 @@ class Bench(Comparison):
                         f"takes {pause:.1f} ms; filled at {rate:,.0f} keys/s; {mib:.0f} MiB")
         self.report(f"cow_map has 1/{plain[0] / cow[0]:.0f} of the pause, {cow[1] / plain[1]:.2f} "
                     f"of the fill rate, and {cow[2] / plain[2]:.2f} of the memory",
-                    plain[0] >= PAUSE_RATIO_MIN * cow[0], f"1/{PAUSE_RATIO_MIN} of the pause")
+                    SNAPSHOT_PAUSE.allows(plain[0] / cow[0]),
+                    f"1/{SNAPSHOT_PAUSE.least} of the pause")
 
-    def compare(self, kind: str, ratio_min: float) -> None:
+    def compare(self, kind: str, bound: Bound) -> None:
         def measure(name: str) -> list[float]:
             cluster, client = clusters[name], self.given.bin / "bench_service"
             if name == "baseline":
@@ -94,13 +95,13 @@ class Bench(Comparison):
                         f"{cpu:.1f} ms of CPU and {faults:.0f} page faults for each")
         if self.given.baseline:
             self.judge(f"{kind} of quorate / baseline",
-                       ratios(*([rate for rate, _, _ in r] for r in rounds.values())), ratio_min)
+                       ratios(*([rate for rate, _, _ in r] for r in rounds.values())), bound)
 
     def stream(self) -> None:
-        self.compare("stream-large", STREAM_RATIO_MIN)
+        self.compare("stream-large", STREAM_RATIO)
 
     def http(self) -> None:
-        self.compare("http-large", HTTP_RATIO_MIN)
+        self.compare("http-large", HTTP_RATIO)
 
 
 def main() -> None:

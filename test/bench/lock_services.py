@@ -4,7 +4,7 @@
 """Compares the locks of example/locks with those of an earlier release and of etcd.
 
 BIN has the program locks. Each client is a Python process that uses HTTP and JSON, at the leader.
-Each release of quorate gets its own lock.py. Exits with 3 if a figure misses its target."""
+Each release of quorate gets its own lock.py. Exits with 3 if a figure is out of bounds."""
 import argparse
 import contextlib
 import ctypes
@@ -20,13 +20,13 @@ from collections.abc import Callable, Iterator, Sequence
 from multiprocessing.process import BaseProcess
 from typing import Any
 
+from bounds import HANDOVERS
 from cluster import PATIENCE, Client, released_tree, until
 from comparison import Comparison, encoded, post, ratios, spread
 from lock import Lock
 
 SHORT_LEASE = 2  # seconds; the least that etcd grants with its default timeouts
 LONG_LEASE = 3600  # no renewal and no expiry disturbs a measurement
-RATIO_MIN = {2: 0, 16: 1.5, 128: 1.3}  # to etcd's hand-overs, by the number of clients
 WARM_UP_SECONDS = 0.4
 ROUND_SECONDS = 1
 DEATHS = 16
@@ -161,7 +161,7 @@ def takeover_seconds(make: MakeLock) -> list[float]:
 class Bench(Comparison):
     def handovers(self) -> None:
         with self.clusters("locks"):
-            for count, aim in RATIO_MIN.items():
+            for count, bound in HANDOVERS.items():
                 rates = self.in_turns(
                     lambda subject, at, n=count: handovers_per_second(maker(subject, at), n))
                 for subject, found in rates.items():
@@ -170,7 +170,8 @@ class Bench(Comparison):
                     found = ratios(rates["quorate"], rates[other])
                     self.report(f"hand-overs of quorate / {other}, {count} clients: "
                                 f"{spread(found)}",
-                                other != "etcd" or statistics.median(found) >= aim, str(aim))
+                                other != "etcd" or bound.allows(statistics.median(found)),
+                                str(bound))
 
     def takeover(self) -> None:
         with self.clusters("locks"):

@@ -4,7 +4,7 @@
 """Measures latencies and rates over delayed links, with default options (doc/speed.md).
 
 BIN has stock, shard_server and quoratectl. Needs Linux, root and iproute2; etcd must be 3.6 or
-later. Exits with 3 if a target is missed."""
+later. Exits with 3 if a figure is out of bounds (bounds.py)."""
 import argparse
 import asyncio
 import contextlib
@@ -14,6 +14,7 @@ import statistics
 import time
 from collections.abc import Callable, Iterable, Iterator
 
+from bounds import DISTANT_HOST, DISTANT_SNAPSHOT, DISTANT_SPEED
 from cluster import (ADD, Client, Cluster, Network, Server, endpoint, isolate, skip, skip_all,
                      until)
 from comparison import Comparison, ratios, spread
@@ -158,7 +159,8 @@ class Bench(Comparison):
             self.network.set_round_trips(lambda *_: ROUND_TRIP)
             for request in REQUESTS:
                 times = self.time_request(subjects, request)["quorate"]
-                self.judge(f"round trip / {request.lower()}", [ROUND_TRIP / t for t in times], 0.9)
+                self.judge(f"round trip / {request.lower()}", [ROUND_TRIP / t for t in times],
+                           DISTANT_SPEED)
 
     def snapshot(self) -> None:
         with self.started(3) as subjects:
@@ -171,7 +173,8 @@ class Bench(Comparison):
             rounds = self.compare("MB/s", subjects,
                                   lambda name: snapshot_rate(subjects[name], self.network))
         if "etcd" in rounds:
-            self.judge("snapshot of quorate / etcd", ratios(rounds["quorate"], rounds["etcd"]), 0.8)
+            self.judge("snapshot of quorate / etcd", ratios(rounds["quorate"], rounds["etcd"]),
+                       DISTANT_SNAPSHOT)
 
     def bulk(self) -> None:
         value = "x" * BULK_BYTES
@@ -190,7 +193,7 @@ class Bench(Comparison):
             self.network.set_round_trips(lambda *_: ROUND_TRIP)
             rounds = self.compare("MB/s", loads, lambda name: bulk_rate(*loads[name]))
         self.judge("writes of a host / a node",
-                   ratios(rounds["quorate host"], rounds["quorate node"]), 0.9)
+                   ratios(rounds["quorate host"], rounds["quorate node"]), DISTANT_HOST)
 
 
 if __name__ == "__main__":

@@ -9,7 +9,8 @@ for SECONDS of CPU time. It prints the commits per CPU second, the number of com
 node's state. A command begins and ends with its number, and adds both, times its position, to the
 state.
 
-The exit status is 3 if raw_node misses its aim, and 77 if the tools for the peers are missing."""
+The exit status is 3 if raw_node is slower than bounds.py allows, and 77 if the tools for the peers
+are missing."""
 import argparse
 import os
 import pathlib
@@ -18,8 +19,9 @@ import statistics
 import subprocess
 import sys
 
+import bounds
+
 HERE = pathlib.Path(__file__).resolve().parent
-AIM = 2
 CODECS = ("prost", "protobuf")
 # More threads would only add to the CPU time of Go's collector. mimalloc keeps its free pages.
 SETTINGS = {"GOMAXPROCS": "1", "MIMALLOC_PURGE_DELAY": "-1"}
@@ -50,7 +52,7 @@ def measure(command: list[str], width: int, seconds: float) -> float:
 
 
 def compare(commands: dict[str, list[str]], width: int, rounds: int, seconds: float) -> float:
-    """Returns the median of the ratios within each round, to the peer for which it is lowest."""
+    """Returns the ratio of raw_node's rate to that of raft-rs."""
     names = list(commands)
     rates: dict[str, list[float]] = {name: [] for name in names}
     for _ in range(rounds):
@@ -60,10 +62,11 @@ def compare(commands: dict[str, list[str]], width: int, rounds: int, seconds: fl
     print(f"{width} in flight: commits per CPU second, median (range)")
     for name, each in rates.items():
         print(f"  {name:22}{statistics.median(each):11,.0f} ({min(each):,.0f} to {max(each):,.0f})")
-    ours = rates.pop("raw_node")
-    ratio, best = min((statistics.median(a / b for a, b in zip(ours, theirs, strict=True)), name)
-                      for name, theirs in rates.items())
-    print(f"  raw_node is {ratio:.2f} times as fast as {best}", flush=True)
+    ratio = bounds.ratio_to_raft_rs(rates)
+    to_best = min(bounds.median_ratio(rates["raw_node"], theirs)
+                  for name, theirs in rates.items() if name != "raw_node")
+    print(f"  raw_node is {ratio:.2f} times as fast as raft-rs, and {to_best:.2f} times as fast as "
+          "the best peer", flush=True)
     return ratio
 
 
@@ -81,10 +84,11 @@ def main() -> None:
         "raw_node": [given.program],
         **{f"etcd/raft, GOGC={n}": ["env", f"GOGC={n}", f"{peers}/etcd_raft"] for n in (400, 800)},
         **{f"raft-rs, {codec}": [f"{peers}/raft_rs_{codec}"] for codec in CODECS}}
-    missed = [f"{ratio:.2f} with {width} in flight" for width in (1, 64, 1024)
-              if (ratio := compare(commands, width, given.rounds, given.seconds)) < AIM]
+    missed = [f"{ratio:.2f} with {width} in flight ({bound})"
+              for width, bound in bounds.RAW_RATE.items()
+              if not bound.allows(ratio := compare(commands, width, given.rounds, given.seconds))]
     if missed:
-        print(f"Short of its target: {AIM} times the better peer;", ", ".join(missed))
+        print("raw_node has become slower relative to raft-rs:", ", ".join(missed))
         sys.exit(3)
 
 

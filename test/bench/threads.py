@@ -12,6 +12,7 @@ import struct
 import time
 from typing import NamedTuple
 
+from bounds import Bound
 from cluster import PATIENCE, Cluster, Server, Stream, until
 from comparison import Comparison, ratios, spread
 
@@ -113,7 +114,8 @@ class Bench(Comparison):
             self.report(f"--threads {threads}: {spread(rates[threads], 0)} writes/s; cores of the "
                         f"host {spread([r.server_cores for r in each])}, of the client "
                         f"{spread([r.client_cores for r in each])}")
-        self.judge("the rate of two threads to that of one", ratios(rates["2"], rates["1"]), 1.5)
+        self.judge("the rate of two threads to that of one", ratios(rates["2"], rates["1"]),
+                   Bound(least=1.5))
 
 
 if __name__ == "__main__":

@@ -4,7 +4,7 @@
 """Measures how soon watches answer, and what they cost, beside an earlier release and etcd.
 
 BIN has stock, and for the part cpu also bench_keyed_stock, which is stock with watch keys.
-Exits with 3 if a figure misses its target. Needs Linux.
+Exits with 3 if a figure is out of bounds (bounds.py). Needs Linux.
 
 latency  From sending a write to the leader until its answer arrives, and until its watch's does.
 writes   The rate of 64 HTTP connections, while watches wait for other keys, and without them.
@@ -23,13 +23,11 @@ import statistics
 import sys
 import time
 
+from bounds import KEYED_WATCH_CPU, WATCH_LATENCY, WATCHED_RATE
 from cluster import ADD, LEFT, PATIENCE, Client, Json, Server, ask, endpoint, until
 from comparison import Comparison, encoded, ratios, spread
 from lock_services import running
 
-LATENCY_RATIO_MAX = 1.3
-RATE_RATIO_MIN = 0.5
-CPU_RATIO_MAX = 1.25
 WRITES = 30  # in a round
 PAUSE = 0.1  # seconds after each write of the part cpu
 LOADED_WATCHES = 2000
@@ -194,8 +192,8 @@ class Bench(Comparison):
                     self.report(
                         f"{subject}, {rate} other writes/s: write {statistics.median(writes):.2f} "
                         f"ms, watch {statistics.median(events):.2f} ms; ratio {spread(found)}",
-                        subject != "quorate" or statistics.median(found) <= LATENCY_RATIO_MAX,
-                        f"at most {LATENCY_RATIO_MAX}")
+                        subject != "quorate" or WATCH_LATENCY.allows(statistics.median(found)),
+                        str(WATCH_LATENCY))
 
     def writes(self) -> None:
         with self.clusters("stock"):
@@ -205,8 +203,8 @@ class Bench(Comparison):
                 self.report(f"{subject}: {statistics.median(alone):,.0f} writes/s, and "
                             f"{statistics.median(watched):,.0f} beside {LOADED_WATCHES:,} watches; "
                             f"ratio {spread(found)}",
-                            subject != "quorate" or statistics.median(found) >= RATE_RATIO_MIN,
-                            f"at least {RATE_RATIO_MIN}")
+                            subject != "quorate" or WATCHED_RATE.allows(statistics.median(found)),
+                            str(WATCHED_RATE))
 
     def cpu(self) -> None:
         rows = cpu_per_write(self.given)
@@ -214,7 +212,7 @@ class Bench(Comparison):
             self.report(f"{name}: {total:.2f} ms for each write; of that, timers {timers:.2f} ms")
         ratio = rows[-1][1] / rows[0][1]
         self.report(f"beside keyed watches, a write takes {ratio:.2f} times the CPU time",
-                    ratio <= CPU_RATIO_MAX, f"at most {CPU_RATIO_MAX}")
+                    KEYED_WATCH_CPU.allows(ratio), str(KEYED_WATCH_CPU))
 
 
 def main() -> None:

@@ -379,14 +379,14 @@ run_arm64() { # 40: builds programs for Linux on arm64, and runs them under qemu
 
 # === raw_speed: the speed of raw_node
 
-run_raw_speed() { # 10: the aim of twice the rate of etcd/raft and raft-rs; needs Go and Cargo
+run_raw_speed() { # 10: its rate relative to raft-rs has not fallen; needs Go and Cargo
     check packages_install protoc && built bench bench_raw_node &&
         check test/bench/raw_node.py $bench/bench_raw_node
 }
 
 # === bench: speed
 
-run_bench() { # 55: the benchmarks build, and those of services meet their targets
+run_bench() { # 55: the benchmarks build, and services have not become slower
     install_optional peers
     built bench bench stock locks shard_server quoratectl || return
     check test/bench/deadlines.py $bench
