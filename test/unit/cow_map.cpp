@@ -291,4 +291,12 @@ BOOST_AUTO_TEST_CASE(it_takes_other_comparators_and_is_empty_after_a_move) {
     BOOST_TEST(++maps[0]["c"] == 1);
 }
 
+BOOST_AUTO_TEST_CASE(its_comparator_orders_the_constant_iterators) {
+    cow_map<std::string, int, std::greater<>> const map{{"a", 1}, {"c", 3}, {"b", 2}};
+    BOOST_TEST(map.key_comp()(map.cbegin()->first, "b"));
+    std::string keys;
+    for (auto i = map.crbegin(); i != map.crend(); ++i) keys += i->first;
+    BOOST_TEST(keys == "abc");
+}
+
 BOOST_AUTO_TEST_SUITE_END()

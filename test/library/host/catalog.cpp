@@ -4,9 +4,11 @@
 #include <boost/asio/cancellation_signal.hpp>
 #include <boost/asio/use_future.hpp>
 #include <boost/test/unit_test.hpp>
+#include <cstddef>
 #include <cstdint>
 #include <map>
 #include <quorate/catalog.hpp>
+#include <quorate/hosting/lost_groups.hpp>
 #include <utility>
 #include <vector>
 #include "fleet.hpp"
@@ -99,6 +101,49 @@ BOOST_FIXTURE_TEST_CASE(full_hosts_adopt_a_catalog_and_destroy_a_group, fixture)
     for (auto const& h : catalogs.at(1).status().hosts) BOOST_TEST((h.is_full && h.has_catalog));
     BOOST_TEST(!destroy(2, {1}));
     BOOST_TEST(at(3).groups().empty());
+}
+
+BOOST_FIXTURE_TEST_CASE(a_survivor_rebuilds_the_catalog_and_chooses_its_recovered_copy, fixture) {
+    start_all();
+    BOOST_REQUIRE(!create(1, {1}, members()) && !create(1, {2}, members()));
+    BOOST_REQUIRE(write(1, {1}, 42) && read(1, {1}).all.contains(42));
+    BOOST_REQUIRE(!adopt({2, 3}));
+    BOOST_REQUIRE(!destroy(1, {2}));
+    auto const status = [&] { return catalogs.at(1).status(); };
+    auto const first_uuid = status().uuid;
+    auto const backup = catalogs.at(1).async_backup(boost::asio::use_future).get();
+    auto const rebuild = [&](std::vector<std::byte> const& from) {
+        return completed([&](auto h) {
+            catalogs.at(1).async_rebuild({{2}, {3}}, from, std::move(h));
+        });
+    };
+
+    BOOST_REQUIRE(!stop(2) && !stop(3));
+    BOOST_REQUIRE(eventually([&] { return status().phase == catalog_phase::leaderless; }));
+    BOOST_TEST((rebuild({backup.begin(), backup.end() - 1}) == errc::store_corrupt));
+    BOOST_REQUIRE(!rebuild(backup));
+    BOOST_TEST((status().uuid != first_uuid));
+    BOOST_TEST(catalogs.at(1).async_groups(boost::asio::use_future).get().text() == "1");
+    BOOST_TEST((create(1, {2}, members({1})) == errc::wrong_group));  // only the backup knows it
+
+    BOOST_REQUIRE(!stop(1));
+    host_options<> const stopped{.id = {1}, .name = "tests", .directory = directory_of(1)};
+    BOOST_REQUIRE(!recover_lost_groups(stopped, {{1}}, majority::of(1)).second);
+    BOOST_REQUIRE(!start(1));
+    BOOST_REQUIRE(eventually([&] { return status().groups.conflicting == 1; }));
+    auto const choose = [&](group_id group, node_id on) {
+        return completed([&](auto h) {
+            catalogs.at(1).async_choose_copy(group_set::only(group), on, std::move(h));
+        });
+    };
+    BOOST_TEST((choose({1}, {2}) == errc::node_not_found));
+    BOOST_TEST((choose({2}, {1}) == errc::wrong_group));
+    BOOST_REQUIRE(!choose({1}, {1}));
+    BOOST_TEST(eventually([&] {
+        auto const s = status();
+        return s.is_complete && s.groups.live == 1 && s.groups.conflicting + s.groups.lost == 0;
+    }));
+    BOOST_TEST(read(1, {1}).all.contains(42));
 }
 
 BOOST_FIXTURE_TEST_CASE(waiting_calls_end_with_a_cancellation_the_host_or_the_context, fixture) {

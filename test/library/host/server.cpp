@@ -4,6 +4,7 @@
 #include <atomic>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
+#include <csignal>
 #include <cstdint>
 #include <map>
 #include <memory>
@@ -317,6 +318,15 @@ BOOST_AUTO_TEST_CASE(each_group_has_its_own_time_and_its_deadlines_end_watches) 
     BOOST_TEST(std::stoll(ask("GET", "7/time").body.substr(10)) >= 1'000'000'000);
     BOOST_TEST(is_0(ask("GET", "8/time")));
     BOOST_TEST(ask("GET", "9/time").has("wrong_group"));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_signal_stops_the_owner_of_a_server, served_fleet) {
+    start(1);
+    servers.at(1).stop_on_signal(at(1));
+    add_group(7, {1});
+    BOOST_TEST((at(1).status().state == run_state::running));
+    BOOST_REQUIRE(std::raise(SIGTERM) == 0);
+    BOOST_TEST(eventually([&] { return at(1).status().state == run_state::stopped; }));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

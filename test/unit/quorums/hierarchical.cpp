@@ -42,6 +42,12 @@ BOOST_AUTO_TEST_CASE(a_majority_of_majorities_decides) {
         });
 }
 
+BOOST_AUTO_TEST_CASE(the_map_of_a_group_finds_its_members_among_all) {
+    hierarchical const system{majority::of(2, 7, 9), majority::of(1), majority::of(4, 8)};
+    BOOST_TEST(system.members()[system.map(0).place(1)].value == 7U);
+    BOOST_TEST(system.members()[system.map(2).place(1)].value == 8U);
+}
+
 BOOST_AUTO_TEST_CASE(a_row_of_a_grid_commits_and_one_of_each_row_elects) {
     flexible const rows[] = {flexible::of({3, 1}, 1, 2, 3), flexible::of({3, 1}, 4, 5, 6),
                              flexible::of({3, 1}, 7, 8, 9)};
