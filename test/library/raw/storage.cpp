@@ -323,6 +323,9 @@ BOOST_AUTO_TEST_CASE(a_second_attempt_to_fetch_is_repeated_only_when_it_stalls) 
     c[3].is_cut_off = false;
     c.run(50);
     c[3].fetch_from = {};
+    // The leader is told of no more than five attempts.
+    for (int attempt = 1; attempt < 5; ++attempt)
+        for (std::uint64_t const total : {1000U, 1U}) c[3].raft->snapshot_progress(total, c.now);
     for (std::uint64_t const total : {1000U, 1U, 2U, 3U, 4U}) {
         c[3].raft->snapshot_progress(total, c.now);
         c.run(100);

@@ -49,6 +49,16 @@ BOOST_FIXTURE_TEST_CASE(a_group_whose_follower_died_at_rest_writes_and_becomes_p
     BOOST_TEST(writes_within(follower, 2 * timeout));
 }
 
+// Unlike a restarted follower, this one has no log to replay, which would also delay the rest.
+BOOST_FIXTURE_TEST_CASE(a_group_whose_follower_was_cut_off_is_protected_before_it_rests,
+                        witnessed_group) {
+    set_link(head, follower, false);
+    BOOST_TEST(writes_within(head, 2 * timeout));
+    BOOST_TEST(is_exposed());
+    set_link(head, follower, true);
+    BOOST_TEST(until(2 * timeout, [this] { return rests_protected(); }));
+}
+
 // (rule: lean-after-proof-or-timeout)
 BOOST_FIXTURE_TEST_CASE(a_resting_leader_takes_no_lost_link_for_proof, witnessed_group) {
     set_link(head, follower, false);
