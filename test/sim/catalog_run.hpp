@@ -102,8 +102,12 @@ protected:
         pause(false);
         activate_hosts();
         run_for(seconds{4});
-        // An earlier request for a host may have overtaken this one.
-        if (!poll(seconds{30}, [this] { return is_idle(); })) activate_hosts();
+        if (poll(seconds{30}, [this] { return is_idle(); })) return;
+        // An earlier request for a host may have overtaken this one, and the catalog refuses `gone`
+        // for a host that was lost a moment ago.
+        for (std::size_t n = 1; n <= size(); ++n)
+            if (fates[n].is_lost) set_host(n, host_state::gone);
+        activate_hosts();
     }
     /// Creations wait while all servers are being drained.
     void activate_hosts() {
