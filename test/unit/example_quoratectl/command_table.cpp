@@ -78,7 +78,7 @@ BOOST_AUTO_TEST_CASE(completion_offers_what_may_follow) {
 BOOST_AUTO_TEST_CASE(the_manual_is_current) {
     using quorate_test::markdown_cell;
     auto const paragraph = [](std::string_view text) {
-        return text.empty() ? "" : "\n" + ctl::wrapped(markdown_cell(text));
+        return text.empty() ? "" : "\n" + quorate::service::wrap_words(markdown_cell(text));
     };
     auto const description = [](ctl::command_row const& c) {
         auto const text = ctl::description_of(c);
@@ -90,7 +90,8 @@ BOOST_AUTO_TEST_CASE(the_manual_is_current) {
     for (auto const heading : flags.groups())
         for (auto const& f : flags.rows())
             if (f.group == heading)
-                page += concat({"| `", ctl::usage_of(f), "` | ", markdown_cell(f.help), " |\n"});
+                page += concat({"| `", f.name, f.value.empty() ? "" : " ", f.value, "` | ",
+                                markdown_cell(f.help), " |\n"});
     page += paragraph(ctl::exit_codes_text);
     for (auto const& t : ctl::topics) {
         page += concat({"\n## ", t.heading, "\n", paragraph(t.note)});
