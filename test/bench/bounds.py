@@ -32,7 +32,7 @@ TIMED_RATE = Bound(least=0.8)  # 0.97 of the untimed rate
 
 WATCH_LATENCY = Bound(most=1.3)  # 1.05 of the write's latency
 WATCHED_RATE = Bound(least=0.6)  # 0.91 of the rate without watches
-KEYED_WATCH_CPU = Bound(most=1.5)  # 1.09 of the CPU time without watches
+KEYED_WATCH_CPU = Bound(most=1.25)  # 1.09 of the CPU time without watches
 
 # Hand-overs of a lock relative to etcd, by the number of clients: 8.7, 1.9 and 1.8.
 HANDOVERS = {2: Bound(least=3), 16: Bound(least=1.2), 128: Bound(least=1.2)}
