@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
+#include <optional>
 #include <quorate/driver/snapshots/database_compaction.hpp>
 #include <stdexcept>
 
@@ -50,6 +51,24 @@ struct database_node {
 };
 
 }  // namespace
+
+BOOST_FIXTURE_TEST_CASE(a_sync_waits_for_a_deferred_apply_and_then_pauses_it, database_node) {
+    struct fake_log {
+        static std::optional<term> term_at(log_index) { return term{1}; }
+    };
+    struct fake_lane {
+        fake_lane const& traits() const { return *this; }
+        bool is_busy() const { return applies; }
+        void rest(bool must) { is_paused = must; }
+        bool defers = true;
+        bool applies = true;
+        bool is_paused = false;
+    } lane;
+    BOOST_TEST(!database.begin_sync_if_due(schedule, at, fake_log{}, lane));
+    lane.applies = false;
+    BOOST_TEST(database.begin_sync_if_due(schedule, at, fake_log{}, lane));
+    BOOST_TEST((database.is_syncing() && lane.is_paused));
+}
 
 BOOST_FIXTURE_TEST_CASE(a_sync_waits_for_the_log_and_for_an_import, database_node) {
     BOOST_TEST(database.is_sync_due(schedule, at));

@@ -196,19 +196,27 @@ BOOST_FIXTURE_TEST_CASE(a_transfer_that_does_not_fit_is_ended, two_replicas) {
     struct fake_receiver {
         static bool is_finishing() { return false; }
         static bool is_busy() { return false; }
-        static bool has_machine() { return false; }
+        bool has_machine() const { return is_loading; }
         static std::uint64_t done() { return 0; }
         std::uint64_t open_bytes() const { return bytes; }
-        void stop() { bytes = 0; }
+        void stop() { is_stopped = true; }
         void settled() { bytes = 0; }
         std::uint64_t bytes;
+        bool is_loading = false;
+        bool is_stopped = false;
     };
     measure(1000);
     fake_receiver fitting{400};
     BOOST_TEST(a.update_transfer(fitting, {}, now) == 0U);
     fake_receiver too_large{2000};
     BOOST_TEST(b.update_transfer(too_large, {}, now) != 0U);
-    BOOST_TEST(too_large.bytes == 0U);
+    BOOST_TEST((too_large.bytes == 0U && !too_large.is_stopped));
+    // Only a load that may write to another file system begins without having reserved its bytes.
+    driver::snapshot_space durable{1s, {.is_durable = true}};
+    durable.attach(disk);
+    fake_receiver loading{2000, true};
+    BOOST_TEST(durable.update_transfer(loading, {}, now) != 0U);
+    BOOST_TEST(loading.is_stopped);
     BOOST_TEST(disk.reserved() == 400U);
     fitting.settled();
     a.update_transfer(fitting, {}, now);
