@@ -4,7 +4,7 @@
 # How quorate's own examples and tests are compiled. A user's programs get none of this.
 option(QUORATE_WERROR "Treat warnings as errors" OFF)
 option(QUORATE_PRECOMPILE "Compile test/base.hpp once for all programs" OFF)
-option(QUORATE_QUICK_SERVE "Compile quorate::serve with -Og, so that the demo starts sooner" OFF)
+option(QUORATE_QUICK_SERVE "Compile quorate::serve and all ports with -Og, for the demo" OFF)
 option(QUORATE_MUTANTS "Build only the mutation tests" OFF)
 set(QUORATE_SANITIZE "" CACHE STRING "The sanitizers: address,undefined or thread")
 
