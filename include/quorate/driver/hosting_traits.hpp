@@ -4,7 +4,8 @@
 #define QUORATE_DRIVER_HOSTING_TRAITS_HPP
 
 // What a host changes in a node. A host's replica has all of these traits. They are separate
-// because a node with its own log can use a host's links.
+// because a node with its own log can use a host's links. hosting/hosted_policies.hpp sets a
+// replica's policies and options.
 
 #include <quorate/log_store.hpp>
 #include <quorate/transport.hpp>

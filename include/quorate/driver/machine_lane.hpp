@@ -151,7 +151,7 @@ public:
     /// Whether the next turn only resets fields of the state, and may block.
     bool is_reset_next() const { return !busy_ && turn_ && turn_->is_reset_next; }
 
-    /// No turn begins while the machine must rest, since its state is being saved.
+    /// Pauses the machine for a save, a load or a sync: no turn begins.
     void rest(bool must) { rests_ = must; }
     /// No turn begins either while the machine does not have the state of the log: before its data
     /// is imported or replaced, and after `replace` if it loads in place.

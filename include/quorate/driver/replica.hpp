@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cassert>
 #include <cstdint>
-#include <optional>
 #include <quorate/codecs/match.hpp>
 #include <quorate/codecs/prefetch.hpp>
 #include <quorate/core/on_demand.hpp>

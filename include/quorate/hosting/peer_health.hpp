@@ -48,7 +48,7 @@ public:
         contact_.erase(id);
     }
 
-    /// Whether this host's disk hangs.
+    /// Whether this host's disk hangs, as `disk_watch` judges it.
     bool is_hung() const { return own_disk_ == disk_health::hung; }
     /// The pulse that reports this host's health. Precondition: `!is_hung()`.
     messages::heartbeat make_pulse() const {

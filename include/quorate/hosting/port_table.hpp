@@ -35,10 +35,11 @@ struct group_port {
     std::uint32_t pending_writes = 0;
     link_budget::account account = 0;
     bool is_awake = false;
-    bool knows_expired = false;    ///< the node was notified that the certificate has expired
-    bool knows_slow_disk = false;  ///< the node must be notified when a disk recovers
-    bool is_exposed = false;
-    bool is_active = false;  ///< the next `take_active` returns its group
+    bool knows_expired = false;  ///< the node was notified that the certificate has expired
+    /// The node has seen a slow or full disk, and must be notified when one recovers.
+    bool knows_slow_disk = false;
+    bool is_exposed = false;  ///< the node leads a group that relies on a witness
+    bool is_active = false;   ///< the next `take_active` returns its group
 
     group_id group() const { return sessions.group(); }
     /// Calls the node's receiver, which may remove this port.

@@ -118,7 +118,7 @@ private:
     struct probe {
         instant since;
         std::size_t tries = 0;
-        bool awaits_snapshot = false;  ///< or has done so
+        bool awaits_snapshot = false;  ///< stays true after the transfer
         bool has_committed = false;
     };
 
@@ -182,10 +182,10 @@ private:
         auto all = fleet_.refresh(g).replicas();
         std::erase_if(all, [this](auto n) { return n == sick_ || fleet_.is_witness_host(n); });
         p->awaits_snapshot = p->awaits_snapshot || quorum_awaits_snapshot(g);
-        int const stalls = p->awaits_snapshot ? 2 : 0;
-        if (p->since + fleet_.timeouts(5 + stalls * core::stall_timeouts) < now())
-            return g.oracle().fail("O23: commits no write within 5 election timeouts" +
-                                   story_of(g));
+        int const limit = 5 + (p->awaits_snapshot ? 2 * core::stall_timeouts : 0);
+        if (p->since + fleet_.timeouts(limit) < now())
+            return g.oracle().fail("O23: commits no write within " + std::to_string(limit) +
+                                   " election timeouts" + story_of(g));
         if (all.empty()) return;
         g.write(all[p->tries++ % all.size()], 0, [this, p](error_code ec) {
             p->has_committed = p->has_committed || !ec;

@@ -18,7 +18,7 @@ namespace quorate::inline v1::driver {
 struct log_progress {
     instant now{};
     log_index base{};    ///< the log is compacted up to here
-    log_index stable{};  ///< the last entry on this node's disk
+    log_index stable{};  ///< the last committed entry on this node's disk
     log_index applied{};
     std::uint64_t applied_bytes = 0;  ///< since the node started
 };

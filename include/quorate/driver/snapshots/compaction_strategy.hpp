@@ -24,8 +24,8 @@
 
 namespace quorate::inline v1::driver {
 
-/// Decides when a node saves snapshots, which ones it keeps, and how far it compacts its log. The
-/// constructor chooses `regular_compaction` or `database_compaction`. That happens at run time,
+/// Decides when a node saves snapshots, which ones it keeps, and how far it compacts its log.
+/// `choose` selects `regular_compaction` or `database_compaction`. That happens at run time,
 /// because an engine does not know the type of its state machine.
 class compaction_strategy {
     // These come first, because their return types are deduced.
@@ -69,7 +69,7 @@ public:
 
     snapshot_schedule& schedule() { return schedule_; }
     snapshot_schedule const& schedule() const { return schedule_; }
-    /// For the steps that only one strategy has. `regular()` has nothing to do beside a database.
+    /// For the steps that only one strategy has. With a database, `regular()` is inactive.
     regular_compaction& regular() { return regular_; }
     regular_compaction const& regular() const { return regular_; }
     /// Null unless a database replaces regular snapshots.

@@ -36,7 +36,7 @@ public:
         bool is_hosted = false;
         bool shares_files = false;  ///< with its snapshots, as hard links
     };
-    /// Who reads a snapshot of this node.
+    /// The readers of this node's snapshots.
     struct readers {
         bool has_member = false;
         bool has_caller = false;

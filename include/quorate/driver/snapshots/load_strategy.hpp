@@ -29,7 +29,8 @@ namespace quorate::inline v1::driver {
 template <class Policies>
 class load_strategy {
 public:
-    /// Why a job of the receiver needs the running machine to be paused.
+    /// Why a job of the receiver needs the running machine to be paused. `for_undo`: the job
+    /// destroys a second database that has committed a rejected state.
     enum class pause : std::uint8_t { none, for_load, for_undo };
     struct fetch_result {
         failure error;          ///< has ended the transfer

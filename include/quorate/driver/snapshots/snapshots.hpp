@@ -821,7 +821,7 @@ private:
     snapshot_readers<Policies> readers_;
     snapshot_waiters callers_;
     std::vector<parcel> chunks_;            ///< of this batch
-    instant rests_since_ = instant::max();  ///< the machine, if it is at a point
+    instant rests_since_ = instant::max();  ///< when the machine reached its point, if it has
     divergence_monitor divergence_;
     snapshot_failures failures_;
 };

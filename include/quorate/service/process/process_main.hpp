@@ -4,7 +4,6 @@
 #define QUORATE_SERVICE_PROCESS_PROCESS_MAIN_HPP
 
 #include <algorithm>
-#include <cstdint>
 #include <cstdio>
 #include <exception>
 #include <filesystem>
