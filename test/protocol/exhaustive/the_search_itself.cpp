@@ -140,8 +140,7 @@ BOOST_AUTO_TEST_CASE(what_the_laws_see_is_the_same_with_and_without_stale_replie
     reaches_the_same_reduced_or_not(one, {.campaigns = 2, .proposals = 0, .changes = 1}, {pair});
     // And where logs are cut at their front.
     reaches_the_same_reduced_or_not(
-        one, {.campaigns = 1, .proposals = 0, .duplicates = 1, .changes = 1, .compactions = 1},
-        {two});
+        one, {.campaigns = 1, .proposals = 0, .crashes = 1, .changes = 1, .compactions = 1}, {two});
 }
 
 BOOST_AUTO_TEST_CASE(what_is_one_state_to_the_search_has_one_future) {
