@@ -9,6 +9,7 @@
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/effects.hpp>
+#include <quorate/core/log_view.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/driver/calls/requests.hpp>
