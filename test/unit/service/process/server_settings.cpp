@@ -317,7 +317,7 @@ BOOST_AUTO_TEST_CASE(a_size_raises_the_limits_that_it_needs_or_warns) {
 }
 
 BOOST_FIXTURE_TEST_CASE(a_flag_shows_its_value_in_the_completed_options, sources) {
-    BOOST_REQUIRE(read("peer = 127.0.0.1:7001\nelection-timeout = 2s\n") == "");
+    BOOST_REQUIRE(read("peer = 127.0.0.1:7001\nelection-timeout = 2s\n").empty());
     auto const shown = [&](char const* name) { return s->flags().find(name)->completed(); };
     BOOST_TEST(shown("--peer") == "127.0.0.1:7001");
     BOOST_TEST(shown("--heartbeat") == "200ms");
