@@ -7,10 +7,11 @@ mypy on Python outside test/.
 
     test/tools/lint.py [FILE...]    all new files, or these
 
-clang-tidy reads the files together, in two large units, because parsing Boost and the library takes
-far longer than checking one file. The unit of the headers instantiates the node's engine, through
-the *src.hpp files. The unit of the other sources sees only its declaration, so it does not
-instantiate it again for each test's policies. It instantiates all other templates as usual.
+clang-tidy reads the files together, in three large units, because parsing Boost and the library
+takes far longer than checking one file. Fewer units would need too much memory. The unit of the
+headers instantiates the node's engine, through the *src.hpp files. Those of test/library and of
+the other sources see only its declaration, so they do not instantiate it again for each test's
+policies. They instantiate all other templates as usual.
 
 ruff is not in Debian 12, and its mypy does not know the types of a current redis-py: they are
 installed to build/ruff and build/mypy."""
@@ -104,11 +105,14 @@ def units_of(files: list[str]) -> dict[str, str]:
             unit = "headers"
         elif name in IN_NAMESPACE:
             unit, text = "headers", f"{includes_of(name)}namespace file_{number} {{\n{text}}}\n"
+        elif name in PRELOADED:
+            unit = "preloaded"
         else:
-            unit = "preloaded" if name in PRELOADED else "sources"
+            unit = "library" if name.startswith("test/library/") else "sources"
         units[unit] = units.get(unit, "") + text
-    if "sources" in units:  # the guard hides the engine's functions, but its includes are needed
-        units["sources"] = f"{includes_of(ENGINE)}#define {ENGINE_GUARD}\n{units['sources']}"
+    # The guard hides the engine's functions, but its includes are needed.
+    for unit in units.keys() & {"library", "sources"}:
+        units[unit] = f"{includes_of(ENGINE)}#define {ENGINE_GUARD}\n{units[unit]}"
     return units
 
 
@@ -119,7 +123,7 @@ def cpu_seconds() -> float:
 
 
 def tidy(files: list[str]) -> list[str]:
-    """What clang-tidy says of each unit, one after the other: a large one takes 7 GB."""
+    """What clang-tidy says of each unit, one after the other to save memory."""
     shown = "|".join(files).replace(".", "[.]")
     # Older releases also search the system headers, which doubles the time.
     command = ["clang-tidy-22", "--quiet", "--config-file=.clang-tidy",
