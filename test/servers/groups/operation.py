@@ -372,6 +372,10 @@ class Trial:
             self.ctl(f"destroy {self.all} force --parallel 128", [3], 0,
                      f"destroyed {self.groups} groups")
         self.servers[6].start().await_open()
+        # A link counts as down while a further thread connects, which would hide the orphan.
+        until("the links to host 6", lambda: all(
+            link["up"] for member in (4, 5) for link in self.servers[member].status()["links"]
+            if link["id"] == 6), PATIENCE)
         until("an orphan", lambda: self.servers[6].status()["orphans"] == 1, PATIENCE)
         self.ctl("groups trouble", [6], 0, "orphan on host 6")
         self.ctl("destroy 1", [6], 1, "delete them with 'drop 1 force'")
