@@ -18,6 +18,8 @@ from served import await_placement, found
 FIRST_HOSTS = (1, 2, 3, 4)
 KEYS = 256 * KEYS_PER_MIB
 RESERVE_MIB = 24
+LIVE_MIB = 16
+PORTION = LIVE_MIB // 8 * KEYS_PER_MIB
 
 
 class SpaceWatch(Load):
@@ -43,7 +45,13 @@ def fill(trial: Trial, disks: dict[int, SmallDisk], client: str) -> None:
     for number in FIRST_HOSTS:
         trial.start(number)
     await_placement(trial.running[0], GROUPS, replicas=3, hosts=4)
-    run(client, trial.running[0].at, "fill", 0, KEYS, seconds=3 * PATIENCE)
+    # A host compacts from three quarters of its limit on. An unpaced client on a fast machine would
+    # reach the limit before that has an effect, and be refused.
+    for first in range(0, KEYS, PORTION):
+        run(client, trial.running[0].at, "fill", first, first + PORTION, seconds=PATIENCE)
+        until("compacted logs", lambda: all(
+            server.status()["log"]["live_bytes"] <= (LIVE_MIB << 20) * 3 // 4
+            for server in trial.running), PATIENCE)
     run(client, trial.running[0].at, "verify", 0, KEYS, seconds=PATIENCE)
     used_mib = sum(server.disk_mib() for server in trial.running) / len(trial.running)
     for disk in disks.values():
@@ -108,7 +116,7 @@ def main() -> None:
         disks = {server.id: SmallDisk(server, 2000) for server in trial.cluster}
         # The logs are short, so that the data decides how full a disk is.
         found(trial, FIRST_HOSTS, "--dead-after=10000", f"--disk-reserve={RESERVE_MIB}",
-              "--log-slack=1M", "--max-live-bytes=16M")
+              "--log-slack=1M", f"--max-live-bytes={LIVE_MIB}M")
         with timed("fill four hosts"):
             fill(trial, disks, given.large_store_client)
         lose_and_replace_host(trial, disks)
