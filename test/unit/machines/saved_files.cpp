@@ -58,7 +58,9 @@ struct saving {
     saving() {
         fs::create_directory(machine.db);
         for (auto* const each : {&snapshots, &received}) {
+#ifndef _WIN32  // where snapshots share no files
             each->link_ranges_with(driver::traits_of<linked_store>().linking);
+#endif
             BOOST_REQUIRE(!each->open().second);
         }
     }
