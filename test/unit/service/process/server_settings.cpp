@@ -173,7 +173,11 @@ BOOST_AUTO_TEST_CASE(a_mistyped_directory_is_refused_in_every_source) {
           "/a # b", "/a ", " /a", "=/a", "/a;", "/a --join", "\u201C/a\u201D", "/\xE4"}) {
         auto const quote = slip.starts_with('"') ? '\'' : '"';
         auto const error = read("", {}, {"--dir", slip});
+#ifdef _WIN32
+        BOOST_TEST(error.ends_with(slip == "/\xE4" ? "file in UTF-8" : "create it first"), slip);
+#else
         BOOST_TEST(error.ends_with("create it first"), slip);
+#endif
         BOOST_TEST(read("", {"DIR=" + slip}) == "QUORATE_SERVER_DIR: " + error);
         BOOST_TEST(read("dir = " + (quote + slip) + quote) == "F, line 1: " + error);
     }
@@ -187,10 +191,12 @@ BOOST_AUTO_TEST_CASE(an_existing_directory_may_have_any_name) {
     std::filesystem::create_directory(odd);
     for (auto const& directory : {odd, odd + "/new"})
         BOOST_TEST((read("dir = " + directory).empty() && o.directory == directory));
+#ifndef _WIN32  // where the folder may be on another drive, so that no relative path leads to it
     auto const relative = std::filesystem::relative(odd).string();
     BOOST_TEST(read("", {"DIR=" + relative}) == "");
     BOOST_TEST(warnings().find("which exists; if you meant another") != text.npos);
     BOOST_TEST(read("", {"DIR=" + relative + "/new"}).ends_with("create it first"));
+#endif
 }
 
 BOOST_AUTO_TEST_CASE(a_flag_is_not_taken_as_a_separate_value) {
