@@ -342,6 +342,8 @@ private:
             told = o->snapshot.at.index;
         }
         if (auto const* h = std::get_if<messages::heartbeat>(&m.body)) told = h->commit;
+        auto const* const read = std::get_if<messages::read_index_reply>(&m.body);
+        if (read && read->error == errc::ok) told = read->index;
         require(core_->commit() <= std::max(before, told),
                 "a follower commits more than it was told");
     }
