@@ -38,7 +38,7 @@ inline flag_reader files_into(certificate_files& out, bool needs_authorities) {
                    "CERTIFICATE,KEY,AUTHORITIES";
         out = {std::string{parts[0]}, std::string{parts[1]}, {}};
         if (parts.size() == 3) out.authorities = parts[2];
-        return std::string{};
+        return check_path(name, value);
     };
 }
 
@@ -65,7 +65,7 @@ inline flag_reader id_into(node_id& out) {
 /// Refuses an empty name: an unset variable in a script must not turn the flag off.
 inline flag_reader file_name_into(std::string& out) {
     return [&out](std::string const& name, std::string const& value) {
-        return value.empty() ? name + " needs a value" : text_into(out)(name, value);
+        return value.empty() ? name + " needs a value" : path_into(out)(name, value);
     };
 }
 
@@ -127,7 +127,7 @@ inline void make_start_mode(flag_row& row) {
                                             std::string_view help) {
     auto const read_backup = [&o](std::string const& name, std::string const& value) {
         o.mode = start_mode::restore;
-        return text_into(o.backup)(name, value);
+        return path_into(o.backup)(name, value);
     };
     t.group(flag_headings::actions);
     make_start_mode(t.add("--restore", backup, help, read_backup, flag_kind::action));
@@ -286,7 +286,7 @@ inline constexpr char const* port_tls_help =
           text_into(o.metrics));
     t.add(log_format_flag(o.logs_json));
     t.add("--trace", "FILE", "appends one line of JSON to FILE for each event of the node",
-          text_into(o.trace));
+          path_into(o.trace));
 }
 
 /// The times of a server that can lead and has clients.

@@ -61,12 +61,7 @@ namespace quorate::inline v1::service {
 /// server would create it, and find no data there. Blocks. `out` must outlive the reader.
 inline flag_reader directory_into(std::string& out) {
     return [&out](std::string const& name, std::string const& value) {
-        if (auto error = text_into(out)(name, value); !error.empty()) return error;
-#ifdef _WIN32  // where no file can have such a name, and `to_path` throws
-        if (utf8_prefix_size(value) != value.size())
-            return codecs::concat({name, ": ", in_quotes(value),
-                                   " is not UTF-8: give it in a settings file in UTF-8"});
-#endif
+        if (auto error = path_into(out)(name, value); !error.empty()) return error;
         auto const slip = find_directory_slip(value);
         std::error_code ignored;
         if (slip.empty() || std::filesystem::is_directory(codecs::to_path(value), ignored))

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/service/text/escape.hpp>
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/units.hpp>
 #include <quorate/service/text/words.hpp>
@@ -40,6 +41,19 @@ struct flag {
     flag_kind kind = flag_kind::setting;
 };
 
+/// Refuses a path that `codecs::to_path` cannot convert: on Windows, one that is not UTF-8.
+/// Arguments and variables arrive there in the ANSI code page.
+inline std::string check_path([[maybe_unused]] std::string const& name,
+                              [[maybe_unused]] std::string const& value) {
+#ifdef _WIN32
+    if (utf8_prefix_size(value) != value.size())
+        return codecs::concat({name, ": ", in_quotes(value),
+                               " is not UTF-8: use only ASCII characters in this path, except in a "
+                               "settings file"});
+#endif
+    return "";
+}
+
 // The readers below refer to `out`, which must outlive them.
 
 /// Stores the value, which must not contain control characters.
@@ -50,6 +64,13 @@ inline flag_reader text_into(std::string& out) {
                 {name, ": ", in_quotes(value), " must not contain control characters"});
         out = value;
         return std::string{};
+    };
+}
+/// The same for a path, which must also pass `check_path`.
+inline flag_reader path_into(std::string& out) {
+    return [&out](std::string const& name, std::string const& value) {
+        auto const error = check_path(name, value);
+        return error.empty() ? text_into(out)(name, value) : error;
     };
 }
 /// The reader of a number, a duration or a size.

@@ -77,7 +77,9 @@ public:
         if (auto const* const named = strongest(config_flag_); named && error.empty()) {
             path_ = named->value;
             std::string text;
-            error = path_.empty() ? config_flag_ + " needs a value" : read_text(path_, text);
+            error =
+                path_.empty() ? config_flag_ + " needs a value" : check_path(config_flag_, path_);
+            if (error.empty()) error = read_text(path_, text);
             if (error.empty()) error = read_lines(text);
         }
         warn_of_hidden_values();

@@ -20,6 +20,8 @@ namespace settings_test {
 namespace service = quorate::service;
 using texts = std::vector<std::string>;
 
+constexpr bool is_windows = std::filesystem::path::preferred_separator == '\\';
+
 struct sources {
     /// Returns the error, with "F" for the path. The variables get their prefix here.
     std::string read(std::string const& file, texts variables = {}, texts arguments = {}) {
@@ -173,11 +175,8 @@ BOOST_AUTO_TEST_CASE(a_mistyped_directory_is_refused_in_every_source) {
           "/a # b", "/a ", " /a", "=/a", "/a;", "/a --join", "\u201C/a\u201D", "/\xE4"}) {
         auto const quote = slip.starts_with('"') ? '\'' : '"';
         auto const error = read("", {}, {"--dir", slip});
-#ifdef _WIN32
-        BOOST_TEST(error.ends_with(slip == "/\xE4" ? "file in UTF-8" : "create it first"), slip);
-#else
-        BOOST_TEST(error.ends_with("create it first"), slip);
-#endif
+        bool const is_impossible = is_windows && slip == "/\xE4";
+        BOOST_TEST(error.ends_with(is_impossible ? "a settings file" : "create it first"), slip);
         BOOST_TEST(read("", {"DIR=" + slip}) == "QUORATE_SERVER_DIR: " + error);
         BOOST_TEST(read("dir = " + (quote + slip) + quote) == "F, line 1: " + error);
     }
@@ -191,12 +190,23 @@ BOOST_AUTO_TEST_CASE(an_existing_directory_may_have_any_name) {
     std::filesystem::create_directory(odd);
     for (auto const& directory : {odd, odd + "/new"})
         BOOST_TEST((read("dir = " + directory).empty() && o.directory == directory));
-#ifndef _WIN32  // where the folder may be on another drive, so that no relative path leads to it
-    auto const relative = std::filesystem::relative(odd).string();
-    BOOST_TEST(read("", {"DIR=" + relative}) == "");
+    auto const before = std::filesystem::current_path();
+    std::filesystem::current_path(folder.path());
+    BOOST_TEST(read("", {"DIR=./$a;"}) == "");
     BOOST_TEST(warnings().find("which exists; if you meant another") != text.npos);
-    BOOST_TEST(read("", {"DIR=" + relative + "/new"}).ends_with("create it first"));
-#endif
+    BOOST_TEST(read("", {"DIR=./$a;/new"}).ends_with("create it first"));
+    std::filesystem::current_path(before);
+}
+
+BOOST_AUTO_TEST_CASE(only_windows_refuses_a_file_name_that_is_not_utf8) {
+    for (std::string const name : {"--access", "--trace", "--restore", "--salvage", "--peer-tls",
+                                   "--save-results", "--compare-results"}) {
+        auto const error = read("", {}, {name, "a,b,M\xFCller"});
+        BOOST_TEST((error.find("is not UTF-8") != error.npos) == is_windows, name << ": " << error);
+    }
+    s.emplace(service::serve_flags(o, {"p"}, true, own));
+    auto const error = s->read(texts{"--config", folder.path() + "/M\xFCller"}, {});
+    BOOST_TEST(error.starts_with(is_windows ? "--config: " : "cannot read "), error);
 }
 
 BOOST_AUTO_TEST_CASE(a_flag_is_not_taken_as_a_separate_value) {
