@@ -48,8 +48,8 @@ inline std::string check_path([[maybe_unused]] std::string const& name,
 #ifdef _WIN32
     if (utf8_prefix_size(value) != value.size())
         return codecs::concat({name, ": ", in_quotes(value),
-                               " is not UTF-8: use only ASCII characters in this path, except in a "
-                               "settings file"});
+                               " is not UTF-8: give a path with only ASCII characters, such as a "
+                               "relative one"});
 #endif
     return "";
 }

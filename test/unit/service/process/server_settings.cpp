@@ -176,7 +176,7 @@ BOOST_AUTO_TEST_CASE(a_mistyped_directory_is_refused_in_every_source) {
         auto const quote = slip.starts_with('"') ? '\'' : '"';
         auto const error = read("", {}, {"--dir", slip});
         bool const is_impossible = is_windows && slip == "/\xE4";
-        BOOST_TEST(error.ends_with(is_impossible ? "a settings file" : "create it first"), slip);
+        BOOST_TEST(error.ends_with(is_impossible ? "a relative one" : "create it first"), slip);
         BOOST_TEST(read("", {"DIR=" + slip}) == "QUORATE_SERVER_DIR: " + error);
         BOOST_TEST(read("dir = " + (quote + slip) + quote) == "F, line 1: " + error);
     }
