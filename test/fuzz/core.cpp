@@ -343,7 +343,13 @@ private:
         }
         if (auto const* h = std::get_if<messages::heartbeat>(&m.body)) told = h->commit;
         auto const* const read = std::get_if<messages::read_index_reply>(&m.body);
-        if (read && read->error == errc::ok) told = read->index;
+        auto const is_from_sender = [&](log_index i) {
+            return disk_.written.id_at(i).term == m.term;
+        };
+        // A leader's first entry is a read index even before it commits.
+        if (read && read->error == errc::ok && read->index && is_from_sender(read->index) &&
+            is_from_sender(read->index - 1))
+            told = read->index;
         require(core_->commit() <= std::max(before, told),
                 "a follower commits more than it was told");
     }
