@@ -94,7 +94,9 @@ def bulk_rate(leader: Callable[[], Server], path: str, fields: object) -> float:
 
     async def write_all() -> int:
         return sum(await asyncio.gather(*(write() for _ in range(BULK_WIDTH))))
-    return asyncio.run(asyncio.wait_for(write_all(), 60)) * BULK_BYTES / (BULK_SECONDS / 2) / 1e6
+    writes = asyncio.run(asyncio.wait_for(write_all(), 60))
+    assert writes, "no write was answered in the measured time"
+    return writes * BULK_BYTES / (BULK_SECONDS / 2) / 1e6
 
 
 def group_leader(hosts: Cluster) -> Server:
