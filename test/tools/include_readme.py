@@ -21,7 +21,7 @@ TEXT = """\
 Most programs include only `<quorate.hpp>`. [The reference](../../doc/reference.md) lists the
 supported headers; all others are internal. [Design](../../doc/design.md) explains the layers.
 
-| Part | Entry headers, with the lines of quorate that each includes |
+| Part | Entry header (lines included) |
 |---|---|
 {entries}
 

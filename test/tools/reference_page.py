@@ -48,8 +48,8 @@ INTRODUCTION = """\
 
 The supported headers and names follow, and then [what is promised](#promises) about them. Most
 programs need only `#include <quorate.hpp>`. All names are in namespace `quorate`, and a supported
-class includes its public members. The site that `doc/build` makes has a page for every header, and
-[a description of each name](../test/tools/public_names.txt), which may limit the support."""
+class includes its public members. [Each name's description](../test/tools/public_names.txt) may
+limit the support. `doc/build` makes a site with pages for the other headers too."""
 PROMISES = """\
 ## Promises
 
