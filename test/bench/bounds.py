@@ -29,6 +29,9 @@ RAW_RATE = {1: Bound(least=0.7), 64: Bound(least=1.4), 1024: Bound(least=1.3)}
 MEDIAN_DELAY = Bound(most=3)  # 0.35
 P99_DELAY = Bound(most=30)  # 2, but one stall of the disk takes 15
 TIMED_RATE = Bound(least=0.8)  # 0.97 of the untimed rate
+# The share of a core for 10,000 idle groups with deadlines. It hardly depends on how fast the CPU
+# compiles, so it is not counted in echo servers.
+IDLE_CPU = Bound(most=0.05)  # 0.028
 
 WATCH_LATENCY = Bound(most=1.3)  # 1.05 of the write's latency
 WATCHED_RATE = Bound(least=0.6)  # 0.91 of the rate without watches

@@ -16,7 +16,6 @@ from collections.abc import Iterator, Sequence
 
 import bounds
 from cluster import until
-from cluster.calibration import echo_server_seconds
 from groups import REST_PERIOD, Parts, cpu_seconds
 from hosts import Host, ask_all, each, start_all, three_hosts, total, wait_for_rest
 
@@ -26,7 +25,6 @@ SAMPLES = 1000  # deadlines, for one distribution of delays
 ROUND_SECONDS = 0.4
 HOUR = 3600
 STAMP_PERIOD = HOUR / 10  # seconds between two idle stamps, when the deadline is an hour away
-IDLE_MINUTE_MAX = 0.3  # the CPU time of each host, in echo servers
 FIRED_PER_SECOND_MIN = 20_000  # a leader that takes the deadline for stuck fires 1,024 a second
 
 
@@ -163,13 +161,12 @@ class Bench(Parts):
             busy, stamps = self.idle_minute(hosts)
         if stamps - quiet_stamps < share * groups:
             raise AssertionError(f"the two minutes had {quiet_stamps} and {stamps} stamps")
-        share_max = IDLE_MINUTE_MAX * echo_server_seconds() / 60
         cost = (busy - quiet) / (stamps - quiet_stamps)
         self.report(f"{groups:,} groups, {quiet_stamps} stamps in a minute: "
                     f"{quiet / REST_PERIOD:.2%} of a core at the busiest host")
         self.report(f"{stamps:,} stamps in a minute, as with deadlines an hour away: "
-                    f"{busy / REST_PERIOD:.2%}", busy / REST_PERIOD < share_max,
-                    f"below {share_max:.1%} on this machine")
+                    f"{busy / REST_PERIOD:.2%}", bounds.IDLE_CPU.allows(busy / REST_PERIOD),
+                    f"{bounds.IDLE_CPU} of a core")
         self.report(f"a stamp takes {cost * 1e6:.0f} us; in the last ten minutes, with a stamp per "
                     f"group and minute, that would be {(quiet + cost * groups) / REST_PERIOD:.2%}")
 
