@@ -8,6 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
+#include <quorate/codecs/prefetch.hpp>
 #include <quorate/core/ring.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/shared_bytes.hpp>
@@ -63,6 +64,10 @@ public:
 private:
     std::byte* reserve(std::size_t size) {
         if (!has_room(size)) next_block(size);
+        // A reused block has left the CPU's cache, and the next entry probably has the same size.
+        auto const next = end_ + size;
+        auto const ahead = std::min({2 * size, prefetch_bytes_max, block_.size() - next});
+        codecs::prefetch(data_ + next, data_ + next + ahead);
         return data_ + end_;
     }
 
@@ -84,6 +89,7 @@ private:
 
     static constexpr std::size_t block_bytes_min = 1U << 10U;
     static constexpr std::size_t block_bytes_max = 128U << 10U;
+    static constexpr std::size_t prefetch_bytes_max = 512;
     static constexpr std::size_t used_max = 8;
 
     shared_bytes block_;
