@@ -74,8 +74,8 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("program", help="bench_raw_node of a release build")
     parser.add_argument("--peers", type=pathlib.Path, help="a folder with peers that are built")
-    parser.add_argument("--rounds", type=int, default=7)
-    parser.add_argument("--seconds", type=float, default=1)
+    parser.add_argument("--rounds", type=int, default=21)
+    parser.add_argument("--seconds", type=float, default=0.5)
     given = parser.parse_args()
     peers = given.peers or HERE.parents[1] / "build/bench/raw_peers"
     if not given.peers:
