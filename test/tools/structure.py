@@ -83,7 +83,8 @@ PARTS = {
                          "system_entropy.hpp time.hpp types.hpp user.hpp version.hpp "
                          "work_progress.hpp macros/ codecs/crc32c.hpp codecs/little_endian.hpp "
                          "codecs/block_cache.hpp codecs/splitmix64.hpp core/on_demand.hpp "
-                         "codecs/added_fields.hpp core/ring.hpp", "", "protocol"),
+                         "codecs/added_fields.hpp codecs/prefetch.hpp core/ring.hpp", "",
+                         "protocol"),
          "codecs": Layer("codecs/concat.hpp codecs/field_filter.hpp codecs/match.hpp "
                          "codecs/printable.hpp codecs/reader.hpp codecs/uuid_text.hpp "
                          "codecs/writer.hpp", "values", "protocol"),
