@@ -48,7 +48,9 @@ DISTANT_HOST = Bound(least=0.8)  # 1.03 of a node's rate
 # syncs. So a faster CPU or a stall of the disk can each halve this ratio.
 SNAPSHOT_PAUSE = Bound(least=8)
 
-IMPORT_SPEED = Bound(least=0.35)  # 0.55 of the speed of copying; 0.41 in the worst round
+# An import has 0.55 of the speed of copying. Three nodes on two cores are limited by the kernel's
+# CPU time, and a copy by the disk, so a disk that is twice as fast gives 0.33.
+IMPORT_SPEED = Bound(least=0.25)
 
 
 def median_ratio(ours: Sequence[float], theirs: Sequence[float]) -> float:

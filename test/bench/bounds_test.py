@@ -17,7 +17,7 @@ class Bounds(unittest.TestCase):
                 (bounds.HANDOVERS[16], 1.9, 1), (bounds.HANDOVERS[128], 1.8, 1),
                 (bounds.DISTANT_SPEED, 0.95, 0.5), (bounds.DISTANT_SNAPSHOT, 1.09, 0.6),
                 (bounds.DISTANT_HOST, 1.03, 0.6), (bounds.SNAPSHOT_PAUSE, 33, 4),
-                (bounds.IMPORT_SPEED, 0.41, 0.3), (bounds.IDLE_CPU, 0.028, 0.06)]:
+                (bounds.IMPORT_SPEED, 0.33, 0.2), (bounds.IDLE_CPU, 0.028, 0.06)]:
             with self.subTest(f"{bound}: {measured}"):
                 self.assertTrue(bound.allows(measured))
                 self.assertFalse(bound.allows(worse))
