@@ -322,7 +322,7 @@ run_core_mutants() { # 2: the scripts and the specification detect the core's mu
 run_killers() { # 30: a test detects each mutant
     built mutants noticing scripts && check test/mutants/run build/mutants --quick
 }
-run_mutant_searches() { # 30: the simulator, the searches and the crash tests find known bugs
+run_mutant_searches() { # 10: the simulator, the searches and the crash tests find known bugs
     built mutants searching && check build/mutants/bin/searching --run_test="mutants_and_*"
 }
 
