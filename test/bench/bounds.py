@@ -49,9 +49,8 @@ DISTANT_HOST = Bound(least=0.8)  # 1.03 of a node's rate
 # syncs. So a faster CPU or a stall of the disk can each halve this ratio.
 SNAPSHOT_PAUSE = Bound(least=8)
 
-# An import has 0.55 of the speed of copying. Three nodes on two cores are limited by the kernel's
-# CPU time, and a copy by the disk, so a disk that is twice as fast gives 0.33.
-IMPORT_SPEED = Bound(least=0.25)
+IMPORT_SPEED = Bound(least=0.35)  # 0.55 of the speed of copying; 0.41 in the worst round
+COPY_MIB_PER_SECOND_MAX = 200  # the speed of copying in that measurement
 
 
 def median_ratio(ours: Sequence[float], theirs: Sequence[float]) -> float:
@@ -62,6 +61,12 @@ def ratio_to_raft_rs(rates: Mapping[str, Sequence[float]]) -> float:
     """Takes each program's rates by round. The faster build of raft-rs counts."""
     return min(median_ratio(rates["raw_node"], theirs)
                for name, theirs in rates.items() if name.startswith("raft-rs"))
+
+
+def import_speed(mib: int, copy_seconds: float, import_seconds: float) -> float:
+    """Relative to copying. A faster disk does not count, because the kernel's CPU time for three
+    nodes then limits the import."""
+    return max(copy_seconds, mib / COPY_MIB_PER_SECOND_MAX) / import_seconds
 
 
 def is_prompt(delay: Mapping[str, float], commit: Mapping[str, float]) -> bool:

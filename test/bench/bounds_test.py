@@ -17,7 +17,7 @@ class Bounds(unittest.TestCase):
                 (bounds.HANDOVERS[16], 1.9, 1), (bounds.HANDOVERS[128], 1.8, 1),
                 (bounds.DISTANT_SPEED, 0.95, 0.5), (bounds.DISTANT_SNAPSHOT, 1.09, 0.6),
                 (bounds.DISTANT_HOST, 1.03, 0.6), (bounds.SNAPSHOT_PAUSE, 33, 4),
-                (bounds.IMPORT_SPEED, 0.33, 0.2), (bounds.IDLE_CPU, 0.028, 0.06)]:
+                (bounds.IMPORT_SPEED, 0.41, 0.3), (bounds.IDLE_CPU, 0.028, 0.06)]:
             with self.subTest(f"{bound}: {measured}"):
                 self.assertTrue(bound.allows(measured))
                 self.assertFalse(bound.allows(worse))
@@ -27,6 +27,11 @@ class Bounds(unittest.TestCase):
         rates = {"raw_node": [8, 30, 1], "etcd/raft": [99, 99, 99],
                  "raft-rs, slow": [1, 1, 1], "raft-rs, fast": [4, 10, 10]}
         self.assertEqual(bounds.ratio_to_raft_rs(rates), 2)
+
+    def test_an_import_need_not_keep_up_with_a_fast_disk(self) -> None:
+        for copy, imported, passes in (2.7, 14, True), (2.7, 30, False), (40, 90, True):
+            speed = bounds.import_speed(2048, copy, imported)
+            self.assertEqual(bounds.IMPORT_SPEED.allows(speed), passes, (copy, imported))
 
     def test_deadlines_may_be_neither_early_nor_late(self) -> None:
         commit = {"p50_ms": 0.97, "p99_ms": 10}

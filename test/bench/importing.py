@@ -16,7 +16,7 @@ import sys
 import time
 from collections.abc import Callable
 
-from bounds import IMPORT_SPEED
+from bounds import IMPORT_SPEED, import_speed
 from cluster import Load, spawn, until
 from notes import NotesCluster, NotesServer
 
@@ -88,7 +88,7 @@ def measure(c: NotesCluster, database: pathlib.Path, mib: int, own_mib: int) -> 
     figures = {
         "copy, s": copied, "save, s": saved - began, "transfer, s": sent - saved,
         "load, s": loaded - sent, "speed with the save": copied / (loaded - began),
-        "writes": len(writes),
+        "speed for the bound": import_speed(mib, copied, loaded - began), "writes": len(writes),
         "median write, ms": 1000 * statistics.median(writes),
         "longest write, ms": 1000 * max(writes),
         **{f"CPU of {s.id}, s": s.cpu_seconds() for s in c},
@@ -118,8 +118,8 @@ def main() -> None:
         print(f"{name:24}{median:8.2f} |", *(f"{r[name]:8.2f}" for r in rounds))
     if any(r[name] > MEMORY_MIB_MAX for r in rounds for name in r if name.startswith("memory")):
         sys.exit(f"a node needs over {MEMORY_MIB_MAX} MiB")
-    if not IMPORT_SPEED.allows(medians["speed with the save"]):
-        sys.exit(f"the speed with the save must be {IMPORT_SPEED}")
+    if not IMPORT_SPEED.allows(medians["speed for the bound"]):
+        sys.exit(f"the speed for the bound must be {IMPORT_SPEED}")
 
 
 main()
