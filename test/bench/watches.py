@@ -24,7 +24,8 @@ import sys
 import time
 
 from bounds import KEYED_WATCH_CPU, WATCH_LATENCY, WATCHED_RATE
-from cluster import ADD, LEFT, PATIENCE, Client, Json, Server, ask, endpoint, until
+from cluster import (ADD, LEFT, PATIENCE, Client, Json, Server, ask, endpoint, temporary_folder,
+                     until)
 from comparison import Comparison, encoded, ratios, spread
 from lock_services import running
 
@@ -164,7 +165,8 @@ def cpu_per_write(o: argparse.Namespace) -> list[tuple[str, float, float]]:
     with contextlib.ExitStack() as stack:
         servers, last_watches = [], []
         for _, program, count in loads:
-            server = stack.enter_context(Server(o.bin / program)).start_alone()
+            server = Server(o.bin / program, folder=temporary_folder(o.dir))
+            stack.enter_context(server).start_alone()
             servers.append(server)
             route = "/v1/queries/left?unlike=" + server.ask(*LEFT)[1]["tag"]
             for i in range(count):
