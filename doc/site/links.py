@@ -14,7 +14,7 @@ from repository import ROOT
 # The headers whose pages are in the repository, besides those of the topic "Quorum systems".
 CENTRAL = [f"quorate/{name}.hpp" for name in (
     "node", "node/options", "options", "node/policies", "state_machine", "raw_node", "client",
-    "quorum_system")]
+    "quorum_system", "log_stores/wal_options", "transports/tcp_options")]
 NAME = r"(?<![\w:.])[A-Za-z_]\w*(?:::\w+)*"
 PIECE = re.compile(r"(?m)(?P<block>^ {4}.*$)|`(?P<code>[^`]*)`|(?P<signature>\bvoid\([^()]*\))"
                    r"|(?<=\()rule: (?P<rule>[a-z-]+)|doc/(?P<page>[\w/]+\.md)"

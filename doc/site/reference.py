@@ -17,7 +17,8 @@ NOTE = ("<!-- Written by `test/tools/reference_page.py --write` from the headers
 # The words with which a function's comment begins the parts of its contract.
 LABEL = r"Signature|Errors|Further\s+errors|Rejections|Cancellation|Precondition|Throws"
 SAME_CONTRACT = re.compile(r"(?i)((?:signature, )?errors and cancellation) as `(\w+)`")
-UNITS = {r"(\d+)U?": r"\1", r"(\d+)U << 20U": r"\1 MiB", r"(\d+)U << 10U": r"\1 KiB",
+UNITS = {r"(\d+)U?": r"\1", r"(?:std::size_t\{)?(\d+)[U}] << 20U": r"\1 MiB",
+         r"(?:std::size_t\{)?(\d+)[U}] << 10U": r"\1 KiB",
          r"std::chrono::seconds\{(\d+)\}": r"\1 s", r"std::chrono::milliseconds\{(\d+)\}": r"\1 ms"}
 
 

@@ -37,6 +37,8 @@ INTRODUCTION = """\
 | Starting a node, writing and reading | [`node`](reference/node.md) |
 | Options and their defaults | [`node_options`](reference/node_options.md), \
 [`core_options`](reference/options.md), [`default_policies`](reference/node_policies.md) |
+| The data directory and the addresses | [`wal_options`](reference/log_stores_wal_options.md), \
+[`tcp_options`](reference/transports_tcp_options.md) |
 | What a state machine must and may have | [`state_machine`](reference/state_machine.md) |
 | Your own quorum rule | [`rule_of`](reference/quorums_rule_of.md), \
 [`votes`](reference/quorums_votes.md), [the guide](quorums.md#writing-a-rule) |
