@@ -99,9 +99,9 @@ run_simulation() { # 110: twenty times as many seeds, all different from those o
 }
 
 scopes() { QUORATE_LONG=1 "${@:2}" $demo/exhaustive "--run_test=$1"; } # scopes FILTER [WORD...]
-# This one test takes about half of the time.
+# This one test takes about 40% of the time.
 rivals=exhaustive_changes/of_two_changes_that_must_not_both_succeed_one_does_not_with_distinct_terms
-run_exhaustive() { # 110: all interleavings within larger bounds
+run_exhaustive() { # 80: all interleavings within larger bounds
     built demo exhaustive && check side_by_side scopes "$rivals" -- scopes "!$rivals"
 }
 
