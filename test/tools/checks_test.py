@@ -138,6 +138,9 @@ class Reference(unittest.TestCase):
         for text in "`store_not_found`", "`address_in_use`", "(#async_bootstrap)":
             self.assertIn(text, section)
 
+    def test_an_attribute_of_two_lines_is_not_a_name(self) -> None:
+        self.assertIn("\n### async_wait_stopped\n", reference.page("quorate/node/former_calls.hpp"))
+
     def test_defaults_of_options(self) -> None:
         page = reference.page("quorate/node/options.hpp")
         for name, default in ("leader_wait", "0"), ("entry_bytes_max", "16 MiB"):

@@ -32,7 +32,7 @@ PUBLIC = re.compile(r"quorate::(\w+)")
 STATEMENT = re.compile(r"(?m)^[\w:\[].*(?:\n .*)*")
 NO_NAME = re.compile(r"(template|static_assert|extern|using enum|(inline |using )?namespace)\b"
                      r"|\w+:\s|[^({]*\boperator\b")  # also labels, such as public:, and operators
-IGNORED = re.compile(r"\[\[.*?\]\] ?|\b(alignas|decltype)\(.*?\) ?")
+IGNORED = re.compile(r"\[\[(?s:.*?)\]\] ?|\b(alignas|decltype)\(.*?\) ?")
 AFTER_KEYWORD = re.compile(r"(?:enum )?(?:class|struct|union|enum|concept|using)\s+(\w+)(<?)")
 USING_DECLARATION = re.compile(r"using [^=;]*::(\w+);")
 TEMPLATE_ARGUMENTS = re.compile(r"<[^<>]*>")
