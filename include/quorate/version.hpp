@@ -5,8 +5,8 @@
 
 /// The version of these headers. QUORATE_VERSION is major * 10000 + minor * 100 + patch, so that
 /// `#if QUORATE_VERSION >= 200` asks for 0.2.0 or newer.
-#define QUORATE_VERSION 400
-#define QUORATE_VERSION_STRING "0.4.0"
+#define QUORATE_VERSION 500
+#define QUORATE_VERSION_STRING "0.5.0"
 
 /// Everything of quorate is in the inline namespace v1, which user code does not name. Releases are
 /// compatible in source, not in binary form: compile all parts of a program with the same one. The
