@@ -128,9 +128,9 @@ def scopes_of(space: str) -> list[str]:
 
 
 def is_shown_base(base: str, space: str) -> bool:
-    """Supported classes and members of template parameters are; the deprecated calls are not."""
+    """Supported classes and members of template parameters are."""
     access, base_name = re.findall(r"^(?:(public|private|protected) )?([\w:]+)", base)[0]
-    return access in ("", "public") and base_name != "former_calls" and (
+    return access in ("", "public") and (
         base_name[0].isupper() or any(scope + base_name in headers_by_name()
                                       for scope in scopes_of(space)))
 

@@ -12,7 +12,6 @@ import pages  # noqa: E402
 project = "quorate"
 copyright = "2026, the quorate authors"
 extensions = ["myst_parser"]
-exclude_patterns = ["addresses.md"]  # it only forwards, and is not in the navigation
 myst_enable_extensions = ["deflist"]
 myst_heading_anchors = 6
 

@@ -78,11 +78,16 @@ class Rules(unittest.TestCase):
         self.assertEqual(problems('"see doc/time.md"', "doc/http.md#sessions a.hpp"), 2)
         self.assertEqual(problems("// doc/gone.md"), 1)
 
-    def test_only_the_upgrade_page_and_the_formats_have_history(self) -> None:
+    def test_only_the_upgrade_pages_and_the_formats_have_history(self) -> None:
         for text in "As in `9c4148f`.", "Servers of\n0.2 lack it.", "an older version of quorate":
             self.assertEqual(len(list(readme.check_history("doc/http.md", text))), 1, text)
-            for page in "doc/upgrading_old_releases.md", "doc/formats/wal.md":
+            for page in "doc/changelog.md", "doc/upgrading.md", "doc/formats/wal.md":
                 self.assertEqual(list(readme.check_history(page, text)), [])
+
+    def test_a_link_to_the_upgrade_page_may_name_a_release(self) -> None:
+        for page, problems in ("../doc/upgrading.md#upgrade-paths", 0), ("time.md", 1):
+            found = readme.check_history("doc/http.md", f"[early 0.2]({page})")
+            self.assertEqual(len(list(found)), problems, page)
 
     def test_figures_and_output_are_not_history(self) -> None:
         for text in "before 0.2 s", "1048576", "defaced", "quorate 0.999", "```\n9c4148f\n```":

@@ -8,8 +8,8 @@ builds: its pieces, divided by lines that hold only `// ...`, are whole lines of
 A piece may be indented differently, because a block in a list is. Every link to a file of the
 repository leads to one, and to a heading that it has, also in the READMEs below test/. The tables
 of doc/README.md have each page once. Each other block of the README follows a line
-<!-- run by PATH --> that names its test. example/README.md lists each example. Only the upgrade
-page and the formats name commits and old versions of quorate."""
+<!-- run by PATH --> that names its test. example/README.md lists each example. Only the
+changelog, the upgrade page and the formats name commits and old versions of quorate."""
 import functools
 import pathlib
 import posixpath
@@ -22,14 +22,13 @@ import reference_page
 from repository import REFERENCE, ROOT, blank, files_matching, find, pages, report, unique_anchor
 
 INDEX = "doc/README.md"
-MOVED = "doc/addresses.md"  # only forwards the readers of released messages
 PROGRAM = (r"^(?: *<!-- from (?P<source>\S+) -->\n+)?"
            r" *```(?:cpp|python)\n(?P<code>(?:.*\n)*?) *```$")
 FENCED = re.compile(r"(?m)(?:<!-- run by (?P<test>\S+) -->\n)?"
                     r"^ *```(?P<language>.*)\n(?P<code>(?:.*\n)*?) *```$")
 INDENTED = re.compile(r"(?<=\n\n)(?: {4}.*\n)+")
 GAP = re.compile(r"(?m)^ *// \.\.\.\n")
-MAY_HAVE_HISTORY = files_matching("doc/upgrading_old_releases.md", "doc/formats/")
+MAY_HAVE_HISTORY = files_matching("doc/changelog.md", "doc/upgrading.md", "doc/formats/")
 # Twelve digits are left to the versions of Go modules, which the speed page names.
 COMMIT = r"(?<![\w./-])(?=\d*[a-f])(?=[a-f]*\d)(?:[0-9a-f]{7,10}|[0-9a-f]{40})\b(?!\.\.\.|-)"
 # A number such as 0.2 is a version only after these words, and without a unit.
@@ -99,7 +98,7 @@ def check_index(text: str) -> Iterator[str]:
     tables = "\n".join(re.findall(r"(?m)^\|.*$", text))
     for page in pages():
         count = tables.count(f"]({posixpath.relpath(page, 'doc')})")
-        if page not in ("README.md", INDEX, MOVED) and count != 1:
+        if page not in ("README.md", INDEX) and count != 1:
             yield f"{INDEX}: its tables have {page} {count} times, and not once"
 
 
@@ -121,11 +120,11 @@ def check_history(page: str, text: str) -> Iterator[str]:
     header = (ROOT / "include/quorate/version.hpp").read_text()
     minor = int(re.findall(r"#define QUORATE_VERSION (\d+)", header)[0]) // 100
     # Output may show IDs, and a link may say what the upgrade page is about.
-    prose = re.sub(r"\[[^\]]*\]\([./\w]*upgrading_old_releases\.md", blank, FENCED.sub(blank, text))
+    prose = re.sub(r"\[[^\]]*\]\([./\w]*upgrading\.md", blank, FENCED.sub(blank, text))
     old = [(place, match) for place, match in find(VERSION, page, prose) if int(match[1]) < minor]
     for place, match in [*find(COMMIT, page, prose), *find(OLD_QUORATE, page, prose), *old]:
         yield (f"{place}: '{match[0]}' is history: describe the current version, or move the "
-               "remark to doc/upgrading_old_releases.md")
+               "remark to doc/changelog.md or doc/upgrading.md")
 
 
 def main() -> int:

@@ -61,10 +61,18 @@ If a public member has a type that is not listed here, do not rely on the name o
 **Structs may gain fields at the end.** This applies to options, statuses, reports and events. Read
 their fields by name, because a structured binding stops compiling when a field is added.
 
-**Released examples keep compiling.** Code from the examples and documents of a release
-compiles with every later release, even if it uses a name that is not listed here. A name that was
-replaced may cause a deprecation warning. If an example uses an internal header, that does not make
-the rest of the header supported.
+**Programs that follow the manual keep working.** This applies to the programs and commands that
+follow the user's pages of the last release. One breaks only where users gain by it, and then
+[the changelog](changelog.md) has the upgrade step. If an example uses an internal header, that does
+not make the header supported. With `using namespace quorate;`, a new name can collide with one of
+yours; qualify yours, or remove the directive.
+
+**Stored data keeps opening.** Whatever any release has stored opens whole, either unchanged or by a
+tested migration. Some old data needs [a step](upgrading.md#opening-data-of-earlier-releases) in
+your program.
+
+**Servers of the last release upgrade one at a time**, at any level, and can roll back until you run
+`quoratectl upgrade`. Older servers take [another path](upgrading.md#upgrade-paths).
 
 **The suites may gain checks.** A later release may find a fault in a policy that has passed.
 
