@@ -196,6 +196,9 @@ inline void print_listed_types() {
     PRINT_VALUE(errc::access_denied);
     PRINT_VALUE(errc::timed_out);
     PRINT_VALUE(errc::host_full);
+    PRINT_VALUE(errc::quorum_in_reach);
+    PRINT_VALUE(errc::no_election_quorum);
+    PRINT_VALUE(errc::log_behind);
     PRINT_TYPE(outcome);
     PRINT_VALUE(outcome::applied);
     PRINT_VALUE(outcome::rejected);
