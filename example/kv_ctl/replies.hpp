@@ -19,7 +19,7 @@
 #include <utility>
 #include <vector>
 
-/// Reads the replies of kv to INFO and the CLUSTER commands. An older server lacks some fields.
+/// Reads the replies of kv to INFO and the CLUSTER commands.
 namespace kv_ctl {
 
 namespace service = quorate::service;

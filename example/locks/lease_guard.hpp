@@ -171,9 +171,8 @@ private:
             last = co_await client_.async_watch(query, last, until - now(), into(ec));
         }
         if (!ec) co_return last ? last->token : 0;
-        // An older server lacks the query, and a restored cluster lacks the position.
-        if (ec == quorate::errc::request_invalid || ec == quorate::errc::wrong_cluster)
-            co_await wait_for_first_place(until);
+        // A restored cluster lacks the position.
+        if (ec == quorate::errc::wrong_cluster) co_await wait_for_first_place(until);
         else co_await pause_or_throw(ec);
         co_return 0;
     }

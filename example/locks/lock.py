@@ -232,7 +232,7 @@ class Lock:
     def _wait_for_turn(self, until: float) -> int:
         """Returns the token, or 0 if a renewal must find out more."""
         condition, ahead = f"at_least={self._position}", ""
-        # An older server lacks the query, and a restored cluster lacks the position.
+        # A restored cluster lacks the position.
         with contextlib.suppress(Rejected):
             while True:
                 answer = self._service.call(f"queries/turn?{condition}",

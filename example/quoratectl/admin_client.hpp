@@ -113,7 +113,7 @@ private:
         std::size_t same = 0;
         for (int tries = 1;; ++tries) {
             auto a = send_once(method, path, rest, is_download);
-            bool const is_other = is_of_other_server(a, method);
+            bool const is_other = is_misdirected(a);
             if (!is_other && !may_succeed_elsewhere(a)) return a;
             auto const sender = a.fields.id ? std::to_string(*a.fields.id) : a.text();
             same = std::exchange(last, sender) == sender ? same + 1 : 1;
@@ -124,18 +124,15 @@ private:
             connection_.reset();  // a balancer may choose a server for each connection
         }
     }
-    /// A server of an earlier release ignores the pin, but its status and its members have its ID.
-    bool is_of_other_server(http_answer const& a, std::string_view method) const {
-        bool const changed_nothing = method == "GET" || a.fields.outcome == "rejected";
-        return at_.pinned && changed_nothing && a.fields.id && *a.fields.id != at_.pinned.value;
+    /// Whether another server than the pinned one has rejected the request.
+    bool is_misdirected(http_answer const& a) const {
+        return at_.pinned && a.fields.outcome == "rejected" && a.fields.id &&
+               *a.fields.id != at_.pinned.value;
     }
-    /// Any host with the group will do until one is pinned. The other two rejections may come from
-    /// a server that has ignored the pin.
+    /// Any host with the group will do until one is pinned.
     bool may_succeed_elsewhere(http_answer const& a) const {
-        if (a.fields.outcome != "rejected") return false;
-        if (!at_.pinned) return !at_.is_learned() && a.fields.error == "wrong_group";
-        return a.fields.error == "store_not_found" ||
-               (a.fields.error == "not_leader" && a.fields.leader == at_.pinned.value);
+        return !at_.pinned && !at_.is_learned() && a.fields.outcome == "rejected" &&
+               a.fields.error == "wrong_group";
     }
     http_answer send_once(std::string const& method, std::string path, std::string const& rest,
                           bool is_download) {
@@ -152,8 +149,6 @@ private:
         if (a.status == 0 || !connection_->read_rest(a.body, body_bytes_max_)) return {true};
         a.tokens = parse_body(a.body);
         a.fields = read_response<payloads::answer>(a.tokens).value_or(payloads::answer{});
-        if (auto const view = path.ends_with("/members") ? read_members(a.tokens) : std::nullopt)
-            a.fields.id = view->asked.value;
         return a;
     }
 

@@ -124,7 +124,6 @@ inline answer ask(credentials const& own, seen_server const& server,
     auto const response = pending.get();
     auto a = answer_of(client, response, request.plan);
     a.code = response.fields.error.value_or("");
-    a.lacks_route = response.status == 404 && a.code == "request_invalid";
     return a;
 }
 

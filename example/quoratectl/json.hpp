@@ -110,7 +110,6 @@ inline std::optional<seen_server> read_status(json_tokens body) {
         .stalled = m->stalled.value_or(""),
         .behind = m->behind,
         .note = m->failure.value_or(m->note.value_or("")),
-        .program_version = m->program_version.value_or(service::unreported_version),
         .why_unfit = m->repairs ? "it is repairing its log" : m->why_not_ready.value_or(""),
         .applied = m->applied,
         .disk = m->disk.value_or("")};
@@ -186,7 +185,7 @@ inline std::optional<service::cluster_view> read_members(json_tokens body) {
 
 inline std::string path_of(service::cluster_verb verb) { return "/v1/" + service::verb_path(verb); }
 
-/// Empty fields are left out: a route refuses those of others, and older servers refuse null.
+/// Empty fields are left out: a route refuses those of other routes, even if they are null.
 inline std::string body_of(payloads::request const& m) {
     service::json_writer out;
     return service::write_fields(out.begin_object(), m, service::omit_nulls).end_object().take();

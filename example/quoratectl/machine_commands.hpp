@@ -187,7 +187,7 @@ inline ending query(options const& o, service_caller& caller, machine_request co
             return fail(exit_code::refused, "cannot write the answer to the standard output");
         auto const tag_of = [&] { return service_fields(result.last.tokens).tag.value_or(""); };
         auto const tag = tag_of();
-        // The time limit is shorter than a try. Older servers ignore it, and stay silent.
+        // The time limit is shorter than a try.
         while (result.code == exit_code::done && tag_of() == tag)
             result = caller.call(request.path + "?unlike=" + percent_encoded(tag), request.body,
                                  repetition::watch, "Prefer: wait=7\r\n");

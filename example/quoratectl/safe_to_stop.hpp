@@ -16,8 +16,7 @@
 /// The command `safe-to-stop ID`, for nodes and for hosts.
 namespace quoratectl {
 
-/// Asks each leader whose quorum system has no text form, or whose host is of an earlier release,
-/// which lists no systems.
+/// Asks each leader whose quorum system has no text form which voters may fail.
 inline void add_systems(survey& seen, credentials const& own, stop_check& check) {
     std::map<node_id, admin_client> clients;
     for (auto& [id, group] : seen.groups)

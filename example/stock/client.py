@@ -81,7 +81,7 @@ class Client:
         """Repeats a request until it is answered. `once` makes that safe for a write."""
         give_up_at = time.monotonic() + self.patience
         may_have_run = False
-        # A watch answers before the timeout of _post. Older servers ignore this, and stay silent.
+        # A watch answers before the timeout of _post.
         headers = {"Prefer": "wait=3"} if is_watch else once or {}
         while True:
             status, answer = self._post(route, body, headers)

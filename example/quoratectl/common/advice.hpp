@@ -103,7 +103,7 @@ inline analysis::result<advice_request> with_stored_zones(advice_request r,
 inline std::optional<double> round_trip(seen_member const& from, seen_member const& to) {
     for (auto const& [asker, asked] : {std::pair{&from, &to}, std::pair{&to, &from}}) {
         auto const time = asker->round_trips_us.find(asked->id.value);
-        // An older server reports 0 where the system measures nothing.
+        // A custom transport may report 0, which is no measurement.
         if (time != asker->round_trips_us.end() && time->second > 0)
             return static_cast<double>(time->second) / 1000;
     }

@@ -45,8 +45,6 @@ ending show_members(options const& o, servers& all) {
     if (!a.members) return {refused, "", std::move(a.text), std::move(a.fields)};
     // Only each server itself knows its disk. The JSON is the answer of one server.
     auto const seen = all.link().list && !o.json ? all.look(reach::all) : sight{};
-    auto const* const asked = a.members->find(a.members->asked);
-    if (asked && asked->program_version.empty()) add_programs(*a.members, seen.servers);
     ending e{done, members_table(*a.members, all.link().texts.program), "", a.fields, true};
     for (auto const& server : seen.servers) e.text += disk_note(server);
     if (why_no_leader.empty()) return e;
@@ -123,27 +121,6 @@ ending top(servers& all, bool once) {
     return {};
 }
 
-/// A leader of an earlier release would report success although other members are newer.
-std::string check_programs_for_old_leader(servers& all) {
-    auto const seen = all.look(reach::all).servers;
-    auto const* const leader = leader_of(seen);
-    if (!leader || !leader->members || leader->program_version != service::unreported_version)
-        return "";
-    auto view = *leader->members;
-    add_programs(view, seen);
-    return service::why_not_upgradable(view.members);
-}
-
-/// Every release refuses a field or a word that it does not know, with one of these texts. So
-/// an old server never adds a witness as a server.
-bool is_unknown_argument(std::string const& error) {
-    for (auto const* const text :
-         {"unknown field 'witness'", "unknown field 'spare'", "is unknown; this route takes",
-          "is an unexpected argument", "is one word too many", "is not a route", "unknown command"})
-        if (error.find(text) != std::string::npos) return true;
-    return false;
-}
-
 ending run_file_command(options const& o, servers& all) {
     bool const resumes =
         o.is_command("backup") && o.words.size() == 3 && service::same_word(o.words[2], "resume");
@@ -173,24 +150,13 @@ ending run_command(options const& o, server_link const& link) {
     }
     auto const& request = std::get<service::cluster_request>(parsed);
     if (request.verb == service::cluster_verb::members) return show_members(o, all);
+    if (request.verb == service::cluster_verb::autopilot) return show_autopilot(all);
     if (request.verb == service::cluster_verb::fall_back)
         return ending_of(
             fall_back(all, request, service::parse_group(o.value("--group")).value_or(group_id{})));
-    if (request.verb == service::cluster_verb::upgrade && !request.force)
-        if (auto why = check_programs_for_old_leader(all); !why.empty())
-            return fail(refused, std::move(why));
     auto const make = [&](auto const& seen) { return with_store(request, seen); };
     std::string why_no_leader;
-    auto e = request.verb == service::cluster_verb::autopilot
-                 ? show_autopilot(all)
-                 : ending_of(request.plan ? all.read(make, why_no_leader) : all.at_leader(make));
-    if (service::concerns_autopilot(request) && is_unknown_argument(e.error))
-        e.error += "; this server is too old for the autopilot: upgrade all servers first";
-    else if (request.verb == service::cluster_verb::rule && is_unknown_argument(e.error))
-        e.error += "; this server is too old for this command: use 'system' instead";
-    else if (request.witness && is_unknown_argument(e.error))
-        e.error += "; this server is too old for witnesses: upgrade all servers first";
-    return e;
+    return ending_of(request.plan ? all.read(make, why_no_leader) : all.at_leader(make));
 }
 
 }  // namespace quoratectl

@@ -68,16 +68,11 @@ inline std::string recovery_text(std::vector<seen_server> const& voters) {
     return membership::recovery_advice(keeps_all ? membership::ids_text(compare) : "");
 }
 
-/// Why this voter cannot take the order, and what to do. Precondition: it is a witness, or too old.
-inline std::string why_not_ordered(seen_server const& s) {
-    if (s.is_witness())
-        return node_name(s.id) +
-               " has the newest log, but is a witness, which has no data: start a server that has "
-               "those entries, or recover the lost quorum, which may lose writes "
-               "(doc/site_loss.md)";
-    return node_name(s.id) +
-           " has the newest log, but its release cannot fall back: restart it with the new program "
-           "and its directory, and repeat this command";
+/// Why a witness with the newest log cannot take the order, and what to do.
+inline std::string why_not_ordered(seen_server const& witness) {
+    return node_name(witness.id) +
+           " has the newest log, but is a witness, which has no data: start a server that has "
+           "those entries, or recover the lost quorum, which may lose writes (doc/site_loss.md)";
 }
 
 /// A line that names the voters of this system that do not respond; empty if all do.
@@ -115,26 +110,24 @@ inline fallback_attempt order_fallback(servers const& all, sight const& seen,
     }
     std::optional<answer> too_few;
     std::optional<answer> outvoted;  // that server may be repairing its log
-    bool has_old_server = false;
     for (seen_server const& s : voters) {
         if (s.is_witness()) continue;
         auto a = all.ask(s, request);
-        has_old_server = has_old_server || a.lacks_route;
-        if (a.lacks_route) continue;
         if (a.code == "no_election_quorum") {
             if (!too_few) too_few = std::move(a);
             continue;
         }
         bool const is_behind = !too_few && s.members->last < voters.front().members->last;
-        if (a.code == "log_behind" && is_behind) a.text = why_not_ordered(voters.front());
+        bool const is_behind_witness = is_behind && voters.front().is_witness();
         if (a.code == "log_behind") {
+            if (is_behind_witness) a.text = why_not_ordered(voters.front());
             if (!outvoted) outvoted = std::move(a);
             if (is_behind) break;
             continue;
         }
         if (a.what == done) a.text.insert(0, silent_voters_warning(request.system, seen));
         if (a.what == done && request.plan) {
-            if (is_behind) a.text += "WARNING: " + why_not_ordered(voters.front()) + "\n";
+            if (is_behind_witness) a.text += "WARNING: " + why_not_ordered(voters.front()) + "\n";
             a.text += node_name(s.id) + " would get the order. It refuses unless the voters that " +
                       "respond are an election quorum, and no commit quorum.\n";
         }
@@ -151,11 +144,6 @@ inline fallback_attempt order_fallback(servers const& all, sight const& seen,
                     " respond, but they reach no election quorum, so nothing was done. Start more "
                     "servers if you can, or else recover the lost quorum (doc/site_loss.md).\n" +
                     recovery_text(voters);
-    if (has_old_server)
-        too_few->text.insert(
-            0,
-            "Some servers are too old to be asked. If they are on the other side of a partition, "
-            "restart one with the new program, and repeat this command.\n");
     return {std::move(*too_few), false};
 }
 

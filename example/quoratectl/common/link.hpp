@@ -47,8 +47,7 @@ struct answer {
     std::optional<service::cluster_view> members{};           ///< set if that request is done
     json_fields fields{};                                     ///< for --json; may be empty
     std::optional<service::payloads::autopilot> autopilot{};  ///< set if that request is done
-    std::string code{};        ///< the name of the server's error, if it has sent one
-    bool lacks_route = false;  ///< the server is too old for this request
+    std::string code{};  ///< the name of the server's error, if it has sent one
 };
 
 /// A backup that a server holds.

@@ -44,8 +44,7 @@ struct seen_server {
     std::string note{};
     std::map<std::uint64_t, std::int64_t> round_trips_us{};  ///< by the id of the other node
     std::optional<service::cluster_view> members{};
-    std::string metrics{};  ///< in the text format of Prometheus
-    std::string program_version{};
+    std::string metrics{};    ///< in the text format of Prometheus
     std::string why_unfit{};  ///< why its vote and its log must not be counted on; usually empty
     std::uint64_t applied = 0;
     std::string disk{};  ///< the name of a `quorate::disk_level`; empty if it is not reported

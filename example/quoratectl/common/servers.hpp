@@ -275,16 +275,6 @@ inline service::cluster_request with_store(service::cluster_request r,
     return r;
 }
 
-/// Adds the programs of the members that were seen. A leader of an earlier release knows none.
-inline void add_programs(service::cluster_view& view, std::vector<seen_server> const& seen) {
-    for (auto& m : view.members) {
-        auto const s = std::ranges::find(seen, m.id, &seen_server::id);
-        if (s == seen.end() || !s->members) continue;
-        m.program_version = s->program_version;
-        m.level_known = s->members->level_known;
-    }
-}
-
 }  // namespace quoratectl
 
 #endif

@@ -66,7 +66,7 @@ inline std::string sole_holders_text(payloads::catalog_overview const& all) {
     return joined(names, ", ");
 }
 
-/// Empty if the catalog's leader is too old to report sizes.
+/// Empty if the host has not yet learned the sizes from the catalog's leader.
 inline std::string space_table(payloads::catalog_overview const& all) {
     auto const cell = [](payloads::number bytes) {
         return bytes ? service::size_text(*bytes) : "?";

@@ -29,7 +29,7 @@ inline std::optional<seen_host> read_host(json_tokens body) {
                 .resting = m->resting,
                 .in_trouble =
                     m->stopped + m->orphans + m->stalled + m->leaderless + m->degraded + m->lagging,
-                .program_version = m->program_version.value_or(service::unreported_version),
+                .program_version = m->program_version.value_or(""),
                 .why_not_ready = m->why_not_ready.value_or(""),
                 .is_disk_hung = m->disk_hung,
                 .is_witness = m->witness,
@@ -92,19 +92,12 @@ inline std::string body_of(step const& s, survey const& seen, bool is_dry_run) {
     }
     if (s.force) m.force = true;
     if (is_dry_run) m.plan = true;
-    service::json_writer out;
-    out.begin_object();
     if (s.kind == step_kind::create) {
-        // Earlier releases refuse the field `witness`, even if it is null.
-        out.key("members").begin_array();
-        for (auto const id : s.to) {
-            payloads::first_member each{id.value, seen.hosts.at(id).address, 0};
-            if (seen.is_witness(id)) each.witness = true;
-            service::write_fields(out.begin_object(), each, service::omit_nulls).end_object();
-        }
-        out.end_array();
+        auto& members = m.members.emplace();
+        for (auto const id : s.to)
+            members.push_back({id.value, seen.hosts.at(id).address, 0, seen.is_witness(id)});
     }
-    return service::write_fields(out, m, service::omit_nulls).end_object().take();
+    return body_of(m);
 }
 
 }  // namespace quoratectl

@@ -110,13 +110,6 @@ private:
             host.at = server.at;
             seen.hosts.emplace(host.id, host);
             refuse_duplicate(seen, host);
-            // Such a host would answer the requests for others, with its own replicas.
-            if (host.program_version == service::unreported_version &&
-                std::ranges::any_of(found.servers, [&](seen_server const& other) {
-                    return other.at.text == server.at.text && other.id != server.id;
-                }))
-                seen.refusal = host_name(host.id) + " runs a release of quorate that cannot be " +
-                               "operated through a load balancer: list the hosts in --at";
         }
         for (auto const& [id, address] : conflicting_addresses(seen)) {
             service::server_address const at{address, id};

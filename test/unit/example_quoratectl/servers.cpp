@@ -124,9 +124,6 @@ BOOST_FIXTURE_TEST_CASE(a_fallback_is_ordered_at_the_newest_log_that_can_take_it
     BOOST_TEST(order().ends_with("quoratectl --group 7 system 'majority of (1,2,3)'"));
     BOOST_TEST(asked == texts{"n2:1"});
 
-    replies = {{"n2:1", {.what = answer::kind::refused, .lacks_route = true}}, {"n3:1", behind}};
-    BOOST_TEST(order().starts_with("node 2 has the newest log, but its release cannot"));
-
     replies = {{"n2:1", {.what = answer::kind::refused, .code = "no_election_quorum"}},
                {"n3:1", {answer::kind::done, "done"}}};
     BOOST_TEST(order() == "done");
@@ -197,7 +194,7 @@ BOOST_FIXTURE_TEST_CASE(a_stop_is_safe_only_if_the_others_are_a_caught_up_quorum
     BOOST_TEST(why() == "a membership change is in progress");
 }
 
-BOOST_FIXTURE_TEST_CASE(a_stop_needs_links_but_older_nodes_report_none, network) {
+BOOST_FIXTURE_TEST_CASE(a_stop_needs_links_and_names_the_nodes_that_report_none, network) {
     auto& view = *at["n3:1"].members;
     view.system = "majority of (1,2,3)";
     view.committed = true;
@@ -209,7 +206,7 @@ BOOST_FIXTURE_TEST_CASE(a_stop_needs_links_but_older_nodes_report_none, network)
         return check.why_unsafe({1}, seen.groups.at({1}), seen) + check.unchecked_text(seen);
     };
     BOOST_TEST(verdict(3).starts_with("; it was not checked whether nodes 1,2 can connect"));
-    BOOST_TEST(verdict(3).ends_with("or the list of members could not be read)"));
+    BOOST_TEST(verdict(3).ends_with("(the list of members could not be read)"));
     at["n1:1"].members->members[0].missing_links = std::vector<quorate::node_id>{{2}};
     BOOST_TEST(verdict(3).starts_with("node 1 has no link to node 2; it was not checked"));
     view.members[2].missing_links.emplace();

@@ -27,13 +27,6 @@ inline std::uint64_t percent_of(std::uint64_t done, std::uint64_t all) {
     return all == 0 ? 0 : 100 * done / all;
 }
 
-/// The `program_version` of a server whose release of quorate announces an address but no version.
-inline constexpr char const* unreported_version = "not reported";
-
-inline std::string version_of(announced_addresses const& a) {
-    return a.version.empty() && !a.client.empty() ? unreported_version : a.version;
-}
-
 /// A witness gets entries late and in batches, so only a larger lag than this is shown.
 inline constexpr std::uint64_t witness_lag_allowed = 2 * membership::witness_batch;
 

@@ -133,9 +133,7 @@ inline html host_programs_section(host_status const& s) {
     std::vector<member_view> hosts{
         {.id = s.id, .program_version = s.program_version, .witness = s.witness}};
     for (auto const& l : s.links)
-        hosts.push_back({.id = l.id,
-                         .program_version = version_of({l.client_address, {}, l.program_version}),
-                         .witness = l.witness});
+        hosts.push_back({.id = l.id, .program_version = l.program_version, .witness = l.witness});
     std::ranges::sort(hosts, {}, &member_view::id);
     return html{"<section><h2>Programs</h2>{}</section>\n", program_table(hosts, "Host")};
 }

@@ -43,7 +43,7 @@ driver::plain_operation host_operation(Engine& engine, callback<error_code> done
 inline void add_announcement(member_view& m, announced_addresses const& of_host) {
     m.client_address = announcements::complete(of_host.client, m.address);
     m.admin_address = announcements::complete(of_host.admin, m.address);
-    m.program_version = version_of(of_host);
+    m.program_version = of_host.version;
 }
 
 /// Hosts announce their addresses once, and not in each group, so this table adds them to what the

@@ -39,7 +39,7 @@ inline member_view view_of(member_report const& m, bool leads, log_index last_in
     v.round_trip = m.round_trip;
     v.client_address = m.client_address;
     v.admin_address = m.admin_address;
-    v.program_version = version_of({m.client_address, m.admin_address, m.program_version});
+    v.program_version = m.program_version;
     v.level_known = m.level_known;
     v.witness = is_witness(v.store);
     v.match = m.match;

@@ -22,7 +22,6 @@ namespace quorate::inline v1::service {
 using json_tokens = std::span<json_token const>;
 
 /// The header field by which a request names the only node or host that may execute it.
-/// Its name does not begin with "Quorate-", because earlier releases refuse unknown ones of those.
 inline constexpr char const* server_field = "Target-Node-ID";
 
 /// Whether the field is an empty optional.
@@ -52,7 +51,7 @@ json_writer& write_object(json_writer& out, Message const& m) {
     return out;
 }
 
-/// Reads a response of a server of any release. Nothing if a field has another type.
+/// Reads a response, and skips unknown fields. Nothing if a known field has another type.
 template <class Message>
 std::optional<Message> read_response(json_tokens tokens) {
     Message m;

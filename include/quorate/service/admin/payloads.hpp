@@ -163,7 +163,7 @@ struct member {
     text zone{};
     bool spare = false;
     /// The members that it cannot connect to. A node knows its own, and the leader all that were
-    /// reported. Servers before 0.4 and a host's replicas report none.
+    /// reported. A host's replicas report none.
     std::optional<std::vector<std::uint64_t>> missing_links{};
 };
 

@@ -19,9 +19,8 @@
 namespace quorate::inline v1::service {
 
 /// Orders versions by their numbers, so that 1.9 precedes 1.10. A program's own version follows
-/// quorate's, and that follows `unreported_version`.
+/// quorate's.
 inline std::vector<std::uint64_t> version_order(std::string_view version) {
-    if (version == unreported_version) return {};
     std::vector<std::uint64_t> key{version.starts_with("quorate ") ? 0U : 1U};
     auto const* const end = version.data() + version.size();
     for (auto const* at = version.data(); at != end;)
@@ -80,8 +79,7 @@ inline std::string why_not_upgradable(std::span<member_view const> members,
 
 /// Such as "release 1.5.0", or `otherwise` for a program without a version of its own.
 inline std::string release_name(std::string_view version, char const* otherwise) {
-    if (version.empty() || version == unreported_version || version.starts_with("quorate "))
-        return otherwise;
+    if (version.empty() || version.starts_with("quorate ")) return otherwise;
     return codecs::concat({"release ", version});
 }
 

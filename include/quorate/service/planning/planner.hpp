@@ -301,8 +301,8 @@ private:
         return "it has no leader" + (worst.trouble.empty() ? "" : "; " + trouble_text(worst)) +
                quorum_hint(group);
     }
-    /// Advice to append if half of the voters were not seen; otherwise empty. Hosts do not list the
-    /// quorum system, so this assumes a majority, and must decide nothing.
+    /// Advice to append if half of the voters were not seen; otherwise empty. It assumes a
+    /// majority, so it must decide nothing.
     static std::string quorum_hint(seen_group const& group) {
         auto absent = group.guide().voters();
         auto const voters = absent.size();

@@ -102,8 +102,7 @@ public:
         if (unchecked.empty()) return "";
         return "; it was not checked whether " + noun_ + (unchecked.size() == 1 ? " " : "s ") +
                ids_text(unchecked) +
-               " can connect to the others (an older release, or the list of members could not be "
-               "read)";
+               " can connect to the others (the list of members could not be read)";
     }
 
 private:

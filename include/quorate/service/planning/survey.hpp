@@ -51,7 +51,7 @@ struct seen_host {
     std::uint64_t exposed = 0;  ///< of the groups that it leads
     std::string catalog{};      ///< the name of a `catalog_phase`; empty without a catalog
     std::string reload_error{};
-    bool reports_links = true;  ///< false for a node before 0.4, or one whose members are unknown
+    bool reports_links = true;  ///< false for a node whose members are unknown
     bool is_reload_pending = false;
 };
 
@@ -74,7 +74,7 @@ struct seen_replica {
     std::string text{};                             ///< about the trouble
     std::map<node_id, std::string> addresses{};     ///< of the members
     std::uint64_t applied = 0;
-    std::string system{};  ///< empty if its host is of an earlier release
+    std::string system{};  ///< empty if its node has reported no membership
     std::vector<node_id> witnesses{};
     bool is_exposed = false;           ///< only a leader knows
     std::vector<node_id> newest_on{};  ///< while exposed; empty if any server may be needed

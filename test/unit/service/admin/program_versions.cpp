@@ -20,7 +20,6 @@ BOOST_AUTO_TEST_CASE(the_old_program_is_told_by_its_level_and_then_by_its_versio
     BOOST_TEST(is_older(of("v1.9"), of("v1.10")));
     BOOST_TEST(is_older(of("9", 2), of("1", 3)));
     BOOST_TEST(is_older(of("quorate 0.2.0"), of("0.1")));
-    BOOST_TEST(is_older(of(unreported_version), of("quorate 0.2.0")));
     BOOST_TEST(!is_older(of(""), of("1.0")));
     BOOST_TEST(!is_older(of("1.0"), of("1.0")));
 }

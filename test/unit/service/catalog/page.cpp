@@ -64,7 +64,7 @@ BOOST_FIXTURE_TEST_CASE(texts_of_other_hosts_stay_text, two_zones) {
 }
 
 BOOST_FIXTURE_TEST_CASE(data_that_would_not_fit_is_a_warning, two_zones) {
-    BOOST_TEST(!shows("Disk space"));  // an older leader
+    BOOST_TEST(!shows("Disk space"));  // the sizes are not known yet
     all.has_margins = true;
     auto& space = *all.hosts[0].space;
     space = {.capacity_bytes = 100ULL << 30U, .free_bytes = 30ULL << 30U};
