@@ -3,16 +3,14 @@
 #
 # shellcheck shell=bash
 # Sourced by the scripts here, in the root of the repository.
-#   releases                         the released commits, oldest first
-#   released_tree COMMIT DIRECTORY   the files of a released commit, out of the history
-#   use_headers_of_today TREE        replaces the include/ of such a tree
+#   release                          the commit whose programs and commands must keep working
+#   released_tree COMMIT DIRECTORY   the files of any commit, out of the history
 #   released_build TREE TARGET...    the programs of such a tree, by its own build files, in
 #                                    TREE/build/demo/bin
 #   need_...                         each ends the script with a message if something is missing
 
-releases=(2dab5b9 9c4148f 7067f30f 7400c5e0 d70280c1 14542443)
-
-is_release() { [[ " ${releases[*]} " == *" $1 "* ]]; }
+# shellcheck disable=SC2034  # the other scripts read it
+release=fb26f50a
 
 missing() {
     echo "$0: $*" >&2
@@ -66,21 +64,15 @@ released_tree() {
     mv "$2.part" "$2"
 }
 
-use_headers_of_today() {
-    rm -rf "$1/include"
-    ln -s "$PWD/include" "$1/include"
-}
-
 # The build type is Release because the demo sets it anyway, and would build everything again.
-# $without lists the examples to leave out, separated by semicolons.
-released_configure() {
+released_configure() { # TREE [OPTION...]
     cmake -S "$1" -B "$1/build/demo" -G Ninja --no-warn-unused-cli -DCMAKE_BUILD_TYPE=Release \
         "-DCMAKE_CXX_FLAGS_RELEASE=-O1 -Wno-deprecated-declarations" \
         "-DCMAKE_CXX_COMPILER_LAUNCHER=$PWD/test/released/compile" \
-        -DQUORATE_BUILD_TESTS=OFF "-DQUORATE_WITHOUT=${without-}" >/dev/null
+        -DQUORATE_BUILD_TESTS=OFF "${@:2}" >/dev/null
 }
 
 released_build() {
-    released_configure "$1" &&
-        cmake --build "$1/build/demo" --parallel "${QUORATE_JOBS:-$(nproc)}" --target "${@:2}"
+    [ -e "$1/build/demo/build.ninja" ] || released_configure "$1" || return
+    cmake --build "$1/build/demo" --parallel "${QUORATE_JOBS:-$(nproc)}" --target "${@:2}"
 }

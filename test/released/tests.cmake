@@ -3,17 +3,12 @@
 
 # The tests of earlier releases, included by ../CMakeLists.txt. Paths are relative to test/.
 if(NOT WIN32 AND NOT QUORATE_SANITIZE)
-    foreach(page 2dab5b9/membership_howto 7067f30f/backup_howto 7067f30f/monitoring
-            7067f30f/tls_howto)
-        cmake_path(GET page FILENAME name)
-        quorate_check(released_${name} 150 "${here}/released/commands" "${here}/released/${page}.md"
-            <kv> <kv_ctl> <kv_client>)
-    endforeach()
-    foreach(release 7400c5e0 d70280c1 14542443)
-        quorate_check(released_pages_${release} 600 "${here}/released/commands" ${release}
-            <stock> <stock2> <stock_tls> <stock_client> <shard_server> <live_counter> <locks>
-            <locks_elect> <quorate_witness> <quoratectl>)
-    endforeach()
+    quorate_check(released_steps 60 "${here}/released/steps.py")
+    quorate_check(released_names 120 "${here}/released/shown.py")
+    quorate_check(released_programs 900 "${here}/released/programs" changed "${CMAKE_CXX_COMPILER}")
+    quorate_check(released_pages 600 "${here}/released/commands"
+        <stock> <stock2> <stock_tls> <stock_client> <shard_server> <live_counter> <locks>
+        <locks_elect> <quorate_witness> <quoratectl> <raw_cluster> <raw_server>)
     quorate_check(released_data 600 "${here}/released/stored.py"
         <stock> <stock2> <locks> <shard_server> <quoratectl>)
     quorate_check(released_data_large 600 "${here}/released/stored.py"
@@ -24,7 +19,6 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     quorate_program(registry released/registry.cpp LINK quorate::serve)
     quorate_check(released_structs 300 "${here}/released/structs.py" open <registry> <quoratectl>)
     quorate_check(released_version 60 "${here}/released/version")
-    quorate_check(released_names 120 "${here}/released/programs" --check)
 
     quorate_check(released_comparison 60 "${here}/released/surface/facts_test.py")
     quorate_check(released_surface 600 "${here}/released/surface/check.py" <stock> <stock_tls>
@@ -42,14 +36,3 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
             <released_encodings>)
     endif()
 endif()
-
-# The examples of the first release compile and run unchanged.
-function(released name says)
-    quorate_program(released_${name} released/2dab5b9/${name}.cpp ${ARGN})
-    target_compile_options(released_${name} PRIVATE -Wno-deprecated-declarations)
-    quorate_check(released_${name} 60 <released_${name}> SAYS "${says}"
-        ENVIRONMENT "TMPDIR=${CMAKE_CURRENT_BINARY_DIR}")
-endfunction()
-released(counter "read back: [0-9]+" LINK quorate::compiled)
-released(grow "added 7: [^\n]*, now 12")
-released(own_quorum "now 5")

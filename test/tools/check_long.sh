@@ -191,7 +191,7 @@ run_grpc() { # 3: the example whose nodes communicate through gRPC servers
     check packages_install grpc && built clang grpc_cluster && check timeout 120 $clang/grpc_cluster
 }
 run_service() { # 15: doc/running_under_systemd.md in three containers; needs root
-    check packages_install ways service && built demo stock_tls quoratectl kv kv_ctl &&
+    check packages_install ways service && built demo stock_tls quoratectl &&
         check test/servers/systemd/run $demo
 }
 run_json_schema() { # 2: the generated schemas against from_json and to_json
@@ -287,15 +287,15 @@ run_stored_structs() { # 10: upgrades of services that keep structs of the libra
     check test/released/structs.py open today-as-0.3 $demo/quoratectl
     check test/released/structs.py roll today-as-0.3 $demo/quoratectl 14542443
 }
-run_released() { # 80: the released examples, demos and tutorials with the current headers
+run_released() { # 50: the released programs and commands with the current headers and tools
     install_for_all_stages
+    install_optional grpc notes
     check test/released/programs
-    local release others=(stock2 stock_tls live_counter locks{,_elect} quorate_witness quorum_lab)
-    built demo servers && built clang "${others[@]}" || return
-    for release in 7400c5e0 d70280c1 14542443; do
-        check test/released/commands --all $release "${others[@]/#/$clang/}" \
-            $demo/{stock,stock_client,shard_server,sqlite,quoratectl}
-    done
+    check test/install/run --released
+    local released=(build/released/*-upgraded/build/demo/bin/*) # `programs` has built these
+    built demo quoratectl && built clang quorate_witness quorum_lab &&
+        check test/released/commands --all "${released[@]}" $demo/quoratectl \
+            $clang/{quorate_witness,quorum_lab}
 }
 
 # === sanitizers: lifetimes, threads and decoders

@@ -3,6 +3,7 @@
 
 // Prints the fingerprint and sample bytes of each supported type that can be part of a command or
 // a state. record.py compiles it with the headers of a release, and CI with those of today.
+#include <quorate/cow_map.hpp>
 #include <quorate/deadlines.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/membership/plan.hpp>
@@ -14,10 +15,6 @@
 #include <quorate/quorums/one_of.hpp>
 #include "print_encoding.hpp"
 #include "types.hpp"
-
-#if QUORATE_VERSION >= 300
-#include <quorate/cow_map.hpp>
-#endif
 
 namespace {
 
@@ -70,11 +67,9 @@ void print_other_custom_encodings() {
     due.set("a", cluster_time{duration{2}});
     due.set("b", cluster_time{duration{1}});
     print_sample("deadlines", due);
-#if QUORATE_VERSION >= 300
     cow_map<std::string, std::uint16_t> counts;
     counts["a"] = 1;
     print_sample("cow_map", counts);
-#endif
 
     using own = std::variant<std::uint16_t, bool>;
     using command = machines::session_command<own>;

@@ -33,17 +33,10 @@ def from_text(text: str) -> Iterator[Fact]:
             yield section, line
 
 
-def without_units(line: str) -> str:
-    """Times in milliseconds and sizes in bytes, as the help of d70280c1 has most of them."""
-    units = {"ms": 1, "s": 1000, "m": 60_000, "K": 1 << 10, "M": 1 << 20}
-    return re.sub(r"\b(\d+)(ms|[smKM])\b", lambda m: str(int(m[1]) * units[m[2]]), line)
-
-
 def breaks(released: Iterable[Fact], today: Iterable[Fact]) -> list[str]:
     """The released facts that no longer hold, each with today's fact about the same thing."""
     kept = set(today)
     now = {(section, line.split(": ")[0]): line for section, line in kept}
-    kept |= {(section, without_units(line)) for section, line in kept if section == "defaults"}
     return [f"[{section}] {line}\n    now: {now.get((section, line.split(': ')[0]), 'missing')}"
             for section, line in released if (section, line) not in kept]
 

@@ -10,6 +10,7 @@ from collections.abc import Callable, Iterable
 sys.dont_write_bytecode = True
 import facts  # noqa: E402
 from cluster import ROOT  # noqa: E402
+from steps import RECORD  # noqa: E402
 
 HELP = """Usage: tool COMMAND
 
@@ -45,8 +46,7 @@ class Comparison(unittest.TestCase):
                      [("--wait", "--time"), (" SECONDS", ""), ("60", "61"), ("text,", "xml,"),
                       ("add ID", "put ID"), (" [spare]", ""), ("60", "60m")],
                      [("default 60", "(default: 60)"), ("SECONDS", "N"), ("removes", "drops"),
-                      ("[spare]", "[spare] [witness]"), ("json\n", "json\n  --new  is new\n"),
-                      ("60", "60ms")])
+                      ("[spare]", "[spare] [witness]"), ("json\n", "json\n  --new  is new\n")])
 
     def test_metrics(self) -> None:
         self.compare(facts.of_metrics, METRICS,
@@ -65,13 +65,13 @@ class Comparison(unittest.TestCase):
                       ('"id": {', '"new": {"type": "string"}, "id": {'),
                       with_required_field("outcome")])
 
-    def test_headers_encodings_and_answers(self) -> None:
+    def test_encodings_and_answers(self) -> None:
         self.compare(facts.from_text, "[a]\nbytes: 01\n[b]\nbytes: 02\n",
                      [("01", "02"), ("01", "01 00"), ("[b]", "[c]")], [("[b]", "[c]\nnew\n[b]")])
 
     def test_every_recorded_program_is_checked(self) -> None:
         checks = (ROOT / "test/released/tests.cmake").read_text().split("surface/check.py")[1:]
-        records = list(ROOT.glob("test/released/*/*/flags.txt"))
+        records = list(ROOT.glob(f"{RECORD}/*/flags.txt"))
         self.assertTrue(records)
         for record in records:
             target = record.parent.name.replace("quorate_inspect", "inspect")

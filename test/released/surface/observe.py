@@ -10,7 +10,6 @@ from collections.abc import Iterator
 import facts
 from cluster import ADD, LEFT, Answer, Cluster, Json, Server, run, until
 from facts import Fact
-from list_types import supported_names
 
 SERVERS = ("stock", "locks", "shard_server", "kv", "quorate_witness")
 PAGES = ("/", "/ready", "/v1/status", "/v1/admin/openapi.json", "/v1/no_such_route")
@@ -126,10 +125,3 @@ def of_program(program: pathlib.Path) -> dict[str, list[Fact]]:
     if program.name in SERVERS:
         found |= of_server(program)
     return {f"{program.name}/{kind}.txt": each for kind, each in found.items()}
-
-
-def of_headers(tree: pathlib.Path) -> dict[str, list[Fact]]:
-    """The supported headers and their names. Other headers may move."""
-    return {"headers.txt": [(header, line) for header, names in supported_names(tree).items()
-                            if (tree / "include" / header).is_file()
-                            for line in ("(exists)", *names)]}

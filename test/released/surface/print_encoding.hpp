@@ -8,7 +8,6 @@
 #include <quorate/machines/signatures.hpp>
 #include <quorate/service/json/names.hpp>
 #include <quorate/state_machine.hpp>
-#include <quorate/version.hpp>
 #include <string>
 #include <string_view>
 #include <variant>
@@ -111,21 +110,11 @@ void print_machine(char const* name) {
 /// A struct must mean the same in each release of a program.
 template <class T>
 void print_in_machines() {
-    quorate::codecs::fnv of_0_3;
-#if QUORATE_VERSION == 300  // it counted the fields that it had added as the program's release 2
-    constexpr bool is_neutral = quorate::codecs::contents_of<T>.newest_field == 1;
-    quorate::codecs::describe<T>(of_0_3, 2);
-#else
-    constexpr bool is_neutral = true;
-#endif
-#if QUORATE_VERSION > 300
+    print_machine<keeper<T>>("without markers");
+    print_machine<keeper<T, quorate::release<2>>>("with release 2");
+    quorate::codecs::fnv of_0_3;  // directories of 0.3 have this fingerprint
     quorate::codecs::describe<T>(of_0_3, 2, true);
-#endif
-    if constexpr (is_neutral) {
-        print_machine<keeper<T>>("without markers");
-        print_machine<keeper<T, quorate::release<2>>>("with release 2");
-    }
-    if constexpr (QUORATE_VERSION >= 300) print_fingerprint("in release 2 of 0.3", of_0_3.value());
+    print_fingerprint("in release 2 of 0.3", of_0_3.value());
 }
 
 template <class T>

@@ -81,7 +81,6 @@ inline void print_listed_types() {
     PRINT_VALUE(start_kind::bootstrapped);
     PRINT_VALUE(start_kind::joined);
     PRINT_VALUE(start_kind::opened);
-    PRINT_VALUE(start_kind::founded);
     PRINT_TYPE(start_report);
     PRINT_TYPE(snapshot_status);
     PRINT_TYPE(sent_snapshot);

@@ -1,0 +1,1 @@
+../../released/steps.py
