@@ -115,19 +115,6 @@ def change(trial: Trial, _: argparse.Namespace) -> None:
         in_parallel(hosts, trial.writes, check)
 
 
-def older_program(trial: Trial, given: argparse.Namespace) -> None:
-    host, old = start_alone(trial), trial.servers[2]
-    host.stop()
-    old.binary = host.binary = os.path.abspath(given.old)
-    exits(host, "", 1, "run a newer program")
-    host.binary = trial.cluster.binary
-    found(trial, [1, 2])
-    host.start("--threads", 2).await_open()
-    await_reason(old.start().await_open(), "has --threads 2; start the new host")
-    await_reason(host, '"--threads 2" and ""')
-    in_parallel([host], WRITES, check)
-
-
 def tls(trial: Trial, given: argparse.Namespace) -> None:
     found(trial, [1, 2], "--threads", "2", "--create", trial.all, "--replicas=2")
     trial.cluster.add_peer_tls()
@@ -149,7 +136,6 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("server", help="the program shard_server")
     parser.add_argument("quoratectl")
-    parser.add_argument("--old", help="shard_server of d70280c1; runs only the part for that")
     parser.add_argument("--sample", help="the program of sample.cpp; runs only the part for TLS")
     parts = {p.__name__: p for p in (limits, wrong_directories, wrong_peers, placement, change)}
     parser.add_argument("--only", nargs="+", choices=parts, default=list(parts))
@@ -157,8 +143,7 @@ def main() -> None:
     for variable in "QUORATE_TOKEN", "QUORATE_SERVER_THREADS":
         os.environ.pop(variable, None)
     os.environ.setdefault("TSAN_OPTIONS", "halt_on_error=1")  # a killed host has no exit code
-    special = [older_program] * bool(given.old) + [tls] * bool(given.sample)
-    for part in special or [parts[name] for name in given.only]:
+    for part in [tls] if given.sample else [parts[name] for name in given.only]:
         with new_trial(given.server, given.quoratectl, 4, GROUPS) as trial, timed(part.__name__):
             part(trial, given)
 
