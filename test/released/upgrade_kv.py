@@ -1,14 +1,12 @@
-#!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Upgrades three servers of kv one by one under load, and rolls some back and forward again."""
-import argparse
+"""The scenario of `upgrade` in which three servers of kv are upgraded one by one under load, and
+rolled back."""
 import pathlib
 import re
-import sys
 
-sys.dont_write_bytecode = True
-from cluster import IDS, Cluster, Process, Program, Server, execute, run, until  # noqa: E402
+from cluster import IDS, Cluster, Process, Program, Server, execute, expect, run, until
+from upgrade_services import LARGE, check_logs
 
 
 def redis(server: Server, command: str) -> str:
@@ -22,7 +20,7 @@ def info(server: Server, field: str) -> int:
     return int(found[1]) if found else -1
 
 
-# The early releases have no admin port.
+# 9c4148f has no admin port.
 KV = Program("--id {id} --dir {dir} --peer {peer} --client {redis_at}",
              lambda server: info(server, "applied") > 0)
 
@@ -33,7 +31,8 @@ class Upgrade:
         self.nodes = ",".join(server.redis_at for server in cluster)
         self.writes = cluster.folder / "writes"
         self.writes.touch()
-        self.text, self.session, self.number = "", "", 0
+        self.text = ""
+        self.session = redis(cluster[2], "SESSION")
 
     def await_writes(self) -> None:
         goal = self.writes.read_bytes().count(b"\n") + 500
@@ -65,12 +64,6 @@ class Upgrade:
         self.cluster[id].await_log("with a snapshot of")
         self.use_all(id)
 
-    def open_session(self) -> str:
-        """Returns the reply, which is an error if the cluster has no sessions."""
-        reply = redis(self.cluster[2], "SESSION")
-        self.session = reply if re.fullmatch(r"[0-9a-f]+-\d+", reply) else ""
-        return reply
-
     def use_all(self, id: int) -> None:
         """Sends commands of each kind to one server. All must then have the same state."""
         self.text += str(id)
@@ -83,68 +76,58 @@ class Upgrade:
             run("redis-cli", "-u", f"redis://{asked.redis_at}", stdin=commands)
         until("a key expires", lambda: redis(asked, f"EXISTS short{uses}") == "0")
         redis(asked, f"SET short{uses} again NX")
-        for server in self.cluster:
+        for server in self.cluster.running():
             state = redis(server, f"MGET n text short{uses}").split()
             assert state == [str(uses), self.text, "again"], f"{server} has {state}"
             assert int(redis(server, f"TTL long{uses}")) > 1000
-        if self.session:  # the next number runs exactly once, whichever server is asked again
-            self.number += 1
-            for server in asked, *self.cluster:
-                reply = redis(server, f"ONCE {self.session} {self.number} INCR once")
-                assert reply == str(self.number), f"{server} replies {reply}"
+        for server in asked, *self.cluster.running():  # runs once, whichever server is asked again
+            reply = redis(server, f"ONCE {self.session} {uses} INCR once")
+            assert reply == str(uses), f"{server} replies {reply}"
+
+    def swap_large_value(self, id: int) -> None:
+        """That server forwards the commands, and gets a large result back from the leader."""
+        value = self.cluster.folder / "value"
+        value.write_text(LARGE)
+        for wanted in "", LARGE:
+            with value.open() as text:
+                reply = run("redis-cli", "-u", f"redis://{self.cluster[id].redis_at}", "-x",
+                            "GETSET", f"large{id}", stdin=text)
+            expect(reply.strip() == wanted, reply)
 
     def run(self, old: pathlib.Path, new: pathlib.Path) -> None:
         self.await_writes()
-        assert "unknown command" in self.open_session() or self.session
         self.use_all(1)
         self.replace_with_snapshot(1, new)
+        self.swap_large_value(1)
         print("  a new server continues from a snapshot of the old ones", flush=True)
         run(old / "kv_ctl", "--at", self.nodes, "transfer", 1)
         self.use_all(1)
         self.replace_with_snapshot(3, old)
+        self.swap_large_value(3)
         print("  it leads two old servers, and one continues from a snapshot", flush=True)
-        self.replace(1, old)
-        print("  it returns to the old program", flush=True)
-        for id in IDS:
+        for id in 2, 3:
             self.replace(id, new)
-        self.replace_with_snapshot(2, old)
-        self.replace(2, new)
-        print("  all are upgraded, and an old server continues from their snapshot", flush=True)
-        assert self.session or "kv_ctl upgrade" in self.open_session()
-        enabled = run(new / "kv_ctl", "--at", self.nodes, "upgrade")
-        if not self.session:
-            reply = self.open_session()
-            assert self.session, reply
-        self.use_all(2)
-        print("  the level is that of today, and sessions work", flush=True)
-        if "nothing to enable" in enabled:
+        for version in old, new:
             for id in IDS:
-                self.replace(id, old)
-            print("  the level did not have to rise, so all return to the old program", flush=True)
+                self.replace(id, version)
+        print("  all are upgraded, return to the old program, and are upgraded again", flush=True)
+        run(new / "kv_ctl", "--at", self.nodes, "upgrade")
+        self.use_all(2)
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    for version in "new", "old":
-        parser.add_argument(version, type=lambda path: pathlib.Path(path).resolve(),
-                            help="a folder with kv and kv_ctl; the new one also has kv_client")
-    given = parser.parse_args()
-    print(f"kv of {given.old}", flush=True)
-    with (Cluster(given.old / "kv", program=KV) as cluster,
+def kv(old: pathlib.Path, new: pathlib.Path) -> None:
+    with (Cluster(old / "kv", program=KV) as cluster,
           Process(cluster.folder / "writer.log") as writer):
         upgrade = Upgrade(cluster.bootstrap())
-        client, flags = given.new / "kv_client", ["--nodes", upgrade.nodes, "--log", upgrade.writes]
+        client, flags = new / "kv_client", ["--nodes", upgrade.nodes, "--log", upgrade.writes]
         writer.launch([client, "write", *flags, "--rate", 500, "--window", 8])
-        upgrade.run(given.old, given.new)
+        upgrade.run(old, new)
         writer.stop()
-        print(run(client, "verify", *flags), end="")
+        print(" ", run(client, "verify", *flags), end="")
+        check_logs(cluster)
         for server in cluster:
             for line in server.log.read_text().splitlines():
                 is_refusal = re.search("refuse|version|has stopped", line)
                 assert not is_refusal or "Connection refused" in line, f"{server}: {line}"
         for server in cluster:
             server.stop()
-
-
-if __name__ == "__main__":
-    main()

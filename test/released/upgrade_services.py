@@ -1,26 +1,34 @@
-#!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Upgrades nodes of stock, witnesses, and hosts of shard_server one by one under load, and rolls
-them back. The flags of the old programs show which scenarios apply.
+"""The scenarios of `upgrade` in which nodes, witnesses and hosts are upgraded one by one under
+load, and rolled back. Each takes the folders of the old and the new programs.
 
 Each version leads the other, receives its snapshots and opens its directory. The clients and the
 quoratectl of both versions work throughout, and no acknowledged write is lost."""
-import argparse
 import contextlib
 import itertools
 import os
 import pathlib
-import sys
+import random
+import re
 from collections.abc import Callable, Iterator
 
-sys.dont_write_bytecode = True
-from cluster import (  # noqa: E402
-    IDS, ROOT, Cluster, Json, Load, Process, Server, execute, expect, run, until)
-from operation import GroupClient, Write, check, in_parallel, put  # noqa: E402
+from cluster import ADD, IDS, LEFT, Client, Cluster, Json, Load, Process, Server, expect, until
+from operation import GroupClient, Write, check, in_parallel, put
+from stored import DATA, Archive
 
-GROUPS = 10
-LARGE_VALUE = "x" * 100_000  # more than small_state_bytes_max, so that the snapshots are files
+GROUPS = 5
+LARGE = "x" * 300_000  # travels in three pieces, and makes the snapshot of a group a file
+PATIENT = ("--election-timeout", 3000)  # so that a busy machine does not change the leader
+serial_numbers = itertools.count()  # make keys unique
+
+
+def check_logs(cluster: Cluster) -> None:
+    """A server that rejects a frame connects again, so only its log may show the fault."""
+    for server in cluster:
+        for line in server.log.read_text(errors="replace").splitlines():
+            expect(not re.search("invalid frame|against the peer protocol|protocol version|"
+                                 "built with different|has been edited", line), f"{server}: {line}")
 
 
 def route(group: int | None, name: str) -> str:
@@ -33,7 +41,10 @@ def with_data(cluster: Cluster) -> list[Server]:
 
 class Upgrade:
     """The steps for nodes and hosts alike. `watched` has the groups whose leaders and snapshots
-    are controlled; for a node it has only None."""
+    are controlled; for a node it has only None.
+
+    `while_mixed` is called once for each direction, with the one server whose program differs from
+    the leader's."""
 
     def __init__(self, cluster: Cluster, old: pathlib.Path, new: pathlib.Path,
                  watched: list[int | None], await_writes: Callable[[], None]) -> None:
@@ -41,12 +52,18 @@ class Upgrade:
         self.watched = watched
         self.await_writes = await_writes
         self.after_start: Callable[[], None] = lambda: None
+        self.while_mixed: Callable[[Server], None] = lambda _: None
 
     def status(self, number: int, group: int | None) -> Json:
         return self.cluster[number].get(route(group, "status"))
 
     def highest(self, field: str, group: int | None) -> int:
         return max(self.status(server.id, group)[field] or 0 for server in self.cluster.running())
+
+    def levels(self) -> list[tuple[int, int]]:
+        """Of each watched group, the level in use and the highest that the program knows."""
+        views = [self.cluster[1].get(route(group, "members")) for group in self.watched]
+        return [(view["level"], view["level_known"]) for view in views]
 
     def ctl(self, version: pathlib.Path, line: str, group: int | None = None) -> None:
         """Tries a few times, because a change of the leader may interrupt the command."""
@@ -108,14 +125,15 @@ class Upgrade:
             self.status(number, group)["role"] == "leader" for group in self.watched))
         self.await_writes()
 
-    def run(self) -> None:
-        self.deploy()
-        self.raise_level()
+    def mix(self, leader: int, other: int, tool: pathlib.Path) -> None:
+        self.lead(leader, tool)
+        self.while_mixed(self.cluster[other])
 
-    def deploy(self) -> None:
+    def run(self) -> None:
         old, new = self.old, self.new
         self.await_writes()
         self.replace_with_snapshot(1, new)
+        self.mix(2, 1, new)
         print("  a new server continues from a snapshot of the old ones", flush=True)
         self.lead(1, old)
         self.replace_with_snapshot(3, old)
@@ -127,9 +145,24 @@ class Upgrade:
             self.replace(number, new)
         print("  all are upgraded, the leader last", flush=True)
         self.replace_with_snapshot(2, old)
+        self.mix(3, 2, old)
         self.replace(2, new)
         print("  an old server continues from a snapshot of the new ones", flush=True)
-        self.roll_back_and_forward()
+        self.finish()
+
+    def run_briefly(self) -> None:
+        """Only server 2 is away for long, so the quorums may depend on the others."""
+        self.await_writes()
+        self.replace_with_snapshot(2, self.new)
+        self.mix(1, 2, self.new)
+        print("  a new server follows the old ones", flush=True)
+        self.replace(3, self.new)
+        self.replace(1, self.new)
+        self.replace_with_snapshot(2, self.old)
+        self.mix(1, 2, self.old)
+        self.replace(2, self.new)
+        print("  an old server follows the new ones", flush=True)
+        self.finish()
 
     def run_with_witness(self) -> None:
         """Server 3 is the witness. While another one is stopped, every write needs the witness."""
@@ -141,19 +174,73 @@ class Upgrade:
         self.replace_with_snapshot(2, self.new)
         print("  it returns to the old program, and lets a new server commit alone", flush=True)
         self.replace(3, self.new)
-        self.roll_back_and_forward()
-        self.raise_level()
+        self.finish()
 
-    def roll_back_and_forward(self) -> None:
+    def finish(self) -> None:
         for version in self.old, self.new:
             for number in IDS:
                 self.replace(number, version)
         print("  all return to the old program, and are upgraded again", flush=True)
+        self.raise_level()
 
     def raise_level(self) -> None:
-        """The old program cannot return afterwards."""
+        """The old program need not be able to return afterwards."""
         self.ctl(self.new, "upgrade")
+        until("the level rises", lambda: all(used == known for used, known in self.levels()))
         self.await_writes()
+
+
+class UpgradeAtOldLevel(Upgrade):
+    """For a cluster on which the old program has never run `quoratectl upgrade`."""
+
+    def run(self) -> None:
+        self.first_levels = [used for used, _ in self.levels()]
+        expect(all(used != known for used, known in self.levels()), self.levels())
+        super().run()
+
+    def raise_level(self) -> None:
+        expect([used for used, _ in self.levels()] == self.first_levels, self.levels())
+        super().raise_level()
+
+
+def add_like(cluster: Cluster, model: Server) -> Server:
+    """Prepares an empty server with a new ID, and the program and zone of this one."""
+    server = cluster.add(max(cluster.servers) + 1, model.binary)
+    server.flags = list(model.flags)
+    return server
+
+
+# ---- nodes
+
+def send_large_command(cluster: Cluster, through: Server) -> None:
+    """That server forwards the command to the leader, which sends it back in an append."""
+    article = {"article": f"{next(serial_numbers)}{LARGE}"}
+    through.result("/v1/commands/add", article | {"count": 7})
+    for server in cluster.running():
+        expect(server.result("/v1/queries/left", article) == 7, f"{server} lacks the command")
+
+
+def join_node(upgrade: Upgrade, model: Server) -> None:
+    """With --found, the autopilot adds the server."""
+    server = add_like(upgrade.cluster, model)
+    if "--found" in server.flags:
+        server.start()
+    else:
+        server.start("--join").await_open()
+        upgrade.ctl(upgrade.new, f"add {server.id} {server.peer} learner")
+    server.await_ready()
+    send_large_command(upgrade.cluster, server)
+    server.stop()
+    upgrade.ctl(upgrade.old, f"remove {server.id}")
+
+
+def mix_nodes(upgrade: Upgrade) -> Upgrade:
+    def while_mixed(other: Server) -> None:
+        send_large_command(upgrade.cluster, other)
+        join_node(upgrade, other)
+        print("  a large command passes between the versions, and a server joins", flush=True)
+    upgrade.while_mixed = while_mixed
+    return upgrade
 
 
 @contextlib.contextmanager
@@ -181,60 +268,32 @@ def stock_writes(cluster: Cluster, version: pathlib.Path,
 
 
 @contextlib.contextmanager
-def loaded_nodes(cluster: Cluster, old: pathlib.Path, new: pathlib.Path) -> Iterator[Upgrade]:
+def loaded_nodes(cluster: Cluster, old: pathlib.Path, new: pathlib.Path,
+                 kind: type[Upgrade] = Upgrade) -> Iterator[Upgrade]:
     with (stock_writes(cluster, old, "old") as await_old,
           stock_writes(cluster, new, "new") as await_new):
         def await_writes() -> None:
             await_old()
             await_new()
-        yield Upgrade(cluster, old, new, [None], await_writes)
-
-
-@contextlib.contextmanager
-def loaded_hosts(cluster: Cluster, old: pathlib.Path, new: pathlib.Path) -> Iterator[Upgrade]:
-    writes: list[Write] = []
-    with GroupClient(with_data(cluster)) as client:
-        client.post(1, "commands/put", key="large", value=LARGE_VALUE)
-
-        def write() -> str:
-            group, key = 1 + len(writes) % GROUPS, f"key{len(writes)}"
-            put(client, group, key)
-            writes.append((group, key))
-            return "applied"
-        with Load([write]) as load:
-            yield Upgrade(cluster, old, new, [1, 2], lambda: load.progress("applied", 2 * GROUPS))
-    for server in cluster:
-        for group in range(1, GROUPS + 1):
-            members = server.get(route(group, "members"))["members"]
-            expect([each["id"] for each in members] == list(IDS), members)
-    for server in with_data(cluster):  # each host answers from its own replicas
-        in_parallel([server], writes, check)
-        value = server.result("/v1/groups/1/queries/get", {"key": "large"})
-        expect(value == LARGE_VALUE, f"{server} has lost the large value")
-    print(f"  every host has all {len(writes)} acknowledged writes", flush=True)
-
-
-def has_flag(program: pathlib.Path, flag: str) -> bool:
-    done = execute(program, "--help")
-    return flag in (done.stdout + done.stderr).split()
+        yield mix_nodes(kind(cluster, old, new, [None], await_writes))
+    check_logs(cluster)
 
 
 def nodes(old: pathlib.Path, new: pathlib.Path) -> None:
-    with Cluster(old / "stock") as cluster:
-        if has_flag(old / "stock", "--autopilot"):
-            for server in cluster:
-                server.flags += ["--autopilot", "--zone", f"z{server.id}"]
+    with Cluster(old / "stock", *PATIENT, "--autopilot") as cluster:
+        for server in cluster:
+            server.flags += ["--zone", f"z{server.id}"]
         with loaded_nodes(cluster.bootstrap(), old, new) as upgrade:
             upgrade.run()
 
 
 def nodes_with_list(old: pathlib.Path, new: pathlib.Path) -> None:
-    with Cluster(old / "stock") as cluster:
-        cluster.add_flags("--autopilot", "--found", cluster.members())
+    with Cluster(old / "stock", *PATIENT, "--autopilot", "--stable-after", 3500) as cluster:
+        cluster.add_flags("--found", cluster.members())
         for server in cluster:
             server.start()
         with loaded_nodes(cluster.await_ready(), old, new) as upgrade:
-            upgrade.run()
+            upgrade.run_briefly()
 
 
 def nodes_with_witness(old: pathlib.Path, new: pathlib.Path) -> None:
@@ -244,98 +303,180 @@ def nodes_with_witness(old: pathlib.Path, new: pathlib.Path) -> None:
             upgrade.run_with_witness()
 
 
-def first_witness(old: pathlib.Path, new: pathlib.Path) -> None:
-    print(run(ROOT / "test/servers/witness/upgrade.py", old / "stock", new / "stock",
-              new / "stock_client", new / "quoratectl"), end="")
+def nodes_at_old_level(old: pathlib.Path, new: pathlib.Path, founder: pathlib.Path) -> None:
+    with Cluster(founder / "stock") as cluster:
+        cluster.bootstrap()[1].result(*ADD)
+        for server in cluster:
+            server.stop()
+        cluster.add_flags(*PATIENT)
+        for server in cluster:
+            server.binary = str(old / "stock")
+            server.start()
+        with loaded_nodes(cluster.await_ready(), old, new, UpgradeAtOldLevel) as upgrade:
+            upgrade.run()
+        assert cluster[1].result(*LEFT) == 1
 
 
-def adopt_catalog(upgrade: Upgrade) -> None:
-    """For a release without catalogs."""
-    cluster, old, new = upgrade.cluster, upgrade.old, upgrade.new
-    upgrade.replace(3, old)
-    cluster.quoratectl = str(new / "quoratectl")
-    assert "upgrade all hosts first" in cluster.ctl("catalog", "adopt", at=[3], code=1)
-    assert "host 3" in cluster.ctl("catalog", "adopt", at=[1], code=1)
-    upgrade.replace(3, new)
-    assert f"with {GROUPS} groups" in cluster.ctl("catalog", "adopt", "--wait", 300, at=[1])
-    cluster.ctl("autopilot", "wait", "--wait", 300, at=[2])
-    print("  they adopt a catalog, but only when all are upgraded", flush=True)
-    cluster.quoratectl = str(old / "quoratectl")
-    assert "created 1 group" in cluster.ctl("create", 99, at=[1])
-    assert "destroyed 1 group" in cluster.ctl("destroy", 99, at=[1])
-    assert "cannot be used again" in cluster.ctl("create", 99, at=[1], code=1)
-    print("  the old quoratectl creates and destroys through it", flush=True)
-    upgrade.stop(3)
-    cluster[3].binary = str(old / "shard_server")
-    expect(cluster[3].run().returncode == 1, "the old program has opened the directory")
-    upgrade.start(3, new)
+def roll_rule_server(cluster: Cluster, old: pathlib.Path, new: pathlib.Path, system: str) -> None:
+    """One voter is in every quorum, so a write's outcome may be unknown while it restarts."""
+    def write() -> str:
+        with contextlib.closing(Client(cluster[random.choice(IDS)].at)) as client:
+            return client.write(*ADD)
+    cluster.bootstrap()
+    with Load([write]) as load:
+        mix_nodes(Upgrade(cluster, old, new, [None],
+                          lambda: load.progress("applied", 10))).run_briefly()
+    for server in cluster.running():
+        count, counts = server.result(*LEFT), load.counts
+        expect(counts["applied"] <= count <= counts.total() - counts["rejected"], (count, counts))
+        view = server.get("/v1/members")
+        expect(view["system"] == system and view["rule"] != "differs", view)
+    check_logs(cluster)
 
 
-def hosts(old: pathlib.Path, new: pathlib.Path) -> None:
-    with Cluster(old / "shard_server", quoratectl=old / "quoratectl") as cluster:
-        cluster.bootstrap().ctl("create", f"1-{GROUPS}", "--wait", 300)
-        with loaded_hosts(cluster, old, new) as upgrade:
-            upgrade.deploy()
-            if not has_flag(old / "shard_server", "--found"):
-                adopt_catalog(upgrade)
-            upgrade.raise_level()
+def own_quorum_type(old: pathlib.Path, new: pathlib.Path) -> None:
+    """The hello of such a server has the digest of its rule, and announces protocol 7."""
+    with Cluster(old / "own_type_server", *PATIENT) as cluster:
+        roll_rule_server(cluster, old, new, "first_leads of (1,2,3)")
+
+
+def own_rule(old: pathlib.Path, new: pathlib.Path) -> None:
+    with Cluster(old / "rule_server", *PATIENT) as cluster:
+        for server, zone in zip(cluster, ("east", "east", "west"), strict=True):
+            server.flags += ["--zone", zone]
+        roll_rule_server(cluster, old, new, "2 of (3, 1 of (1, 2))")
+
+
+# ---- hosts
+
+def put_large_value(cluster: Cluster, through: Server) -> None:
+    key = f"large{next(serial_numbers)}"
+    with GroupClient([through]) as client:
+        client.post(1, "commands/put", key=key, value=LARGE)
+    for server in with_data(cluster):
+        value = server.result("/v1/groups/1/queries/get", {"key": key})
+        expect(value == LARGE, f"{server} lacks the large value")
 
 
 @contextlib.contextmanager
-def loaded_catalog(cluster: Cluster, old: pathlib.Path, new: pathlib.Path) -> Iterator[Upgrade]:
+def loaded_hosts(cluster: Cluster, old: pathlib.Path, new: pathlib.Path,
+                 kind: type[Upgrade] = Upgrade) -> Iterator[Upgrade]:
+    """A group is created after each restart, and must work on every host after all later ones."""
+    writes: list[Write] = []
+    created: list[Write] = []
+    with GroupClient(with_data(cluster)) as client:
+        client.post(1, "commands/put", key="large", value=LARGE)
+
+        def write() -> str:
+            group, key = 1 + len(writes) % GROUPS, f"key{len(writes)}"
+            put(client, group, key)
+            writes.append((group, key))
+            return "applied"
+
+        def create_group() -> None:
+            group = 200 + len(created)
+            upgrade.ctl(old if group % 2 else new, f"create {group}")
+            created.append((group, "created"))
+            in_parallel(with_data(cluster), created[-1:], put)
+            for server in with_data(cluster):
+                in_parallel([server], created, check)
+        with Load([write]) as load:
+            upgrade = kind(cluster, old, new, [1, 2], lambda: load.progress("applied", 2 * GROUPS))
+            upgrade.after_start = create_group
+            upgrade.while_mixed = lambda other: put_large_value(cluster, other)
+            yield upgrade
+    for server in cluster.running():
+        for group in range(1, GROUPS + 1):
+            members = server.get(route(group, "members"))["members"]
+            expect(sorted(each["id"] for each in members) == list(IDS), members)
+    for server in with_data(cluster):  # each host answers from its own replicas
+        in_parallel([server], writes + created, check)
+        value = server.result("/v1/groups/1/queries/get", {"key": "large"})
+        expect(value == LARGE, f"{server} has lost the large value")
+    print(f"  every host has all {len(writes)} writes, and {len(created)} new groups", flush=True)
+    check_logs(cluster)
+
+
+def join_host(upgrade: Upgrade, model: Server) -> None:
+    """The catalog gives the host its share of the replicas, and moves them back."""
+    cluster = upgrade.cluster
+    host = add_like(cluster, model).start().await_ready()
+    until(f"{host} gets replicas", lambda: any(
+        each["id"] == host.id and each["stored"] for each in model.get("/v1/catalog")["hosts"]))
+    cluster.ctl("autopilot", "wait", "--wait", 300)
+    cluster.ctl("drain", host.id, "--wait", 300)
+    host.stop()
+    cluster.ctl("gone", host.id)
+
+
+@contextlib.contextmanager
+def loaded_catalog(cluster: Cluster, old: pathlib.Path, new: pathlib.Path,
+                   kind: type[Upgrade] = Upgrade) -> Iterator[Upgrade]:
     """The catalog changes after each restart, so each version reads records of the other."""
-    cluster.add_flags("--found", cluster.members(), "--create", f"1-{GROUPS}",
-                      "--stable-after", 1500)
-    for server in cluster:
-        server.flags += ["--zone", f"z{server.id}"]
-        server.start()
-    cluster[1].await_ready()
     cluster.ctl("autopilot", "wait", "--wait", 300)
     uuid, numbers = cluster[1].get("/v1/catalog")["uuid"], itertools.count(100)
-    with loaded_hosts(cluster, old, new) as upgrade:
+    with loaded_hosts(cluster, old, new, kind) as upgrade:
+        create_group = upgrade.after_start
+
         def change_catalog() -> None:
+            create_group()
             group = next(numbers)
             upgrade.ctl(old if group % 2 else new, f"create {group}")
             upgrade.ctl(new if group % 2 else old, f"destroy {group}")
-        upgrade.after_start = change_catalog
+
+        def while_mixed(other: Server) -> None:
+            leader = until("the catalog has a leader", lambda: other.get("/v1/catalog")["leader"])
+            expect(leader != other.id, f"{other} has taken the catalog after its restart")
+            put_large_value(cluster, other)
+            join_host(upgrade, other)
+            print("  a large command passes between the versions, and a host joins", flush=True)
+        upgrade.after_start, upgrade.while_mixed = change_catalog, while_mixed
         yield upgrade
     expect(cluster[1].get("/v1/catalog")["uuid"] == uuid, "the catalog was replaced")
     for group in range(100, next(numbers)):
         assert "cannot be used again" in cluster.ctl("create", group, code=1)
 
 
+def found_catalog(cluster: Cluster) -> Cluster:
+    cluster.add_flags("--found", cluster.members(), "--create", f"1-{GROUPS}",
+                      "--stable-after", 1500)
+    for server in cluster:
+        server.flags += ["--zone", f"z{server.id}"]
+        server.start()
+    cluster[1].await_ready()
+    return cluster
+
+
+def hosts(old: pathlib.Path, new: pathlib.Path) -> None:
+    with Cluster(old / "shard_server", quoratectl=old / "quoratectl") as cluster:
+        cluster.bootstrap().ctl("create", f"1-{GROUPS}", "--wait", 300)
+        with loaded_hosts(cluster, old, new) as upgrade:
+            upgrade.run_briefly()
+
+
 def hosts_with_catalog(old: pathlib.Path, new: pathlib.Path) -> None:
     with (Cluster(old / "shard_server", quoratectl=old / "quoratectl") as cluster,
-          loaded_catalog(cluster, old, new) as upgrade):
+          loaded_catalog(found_catalog(cluster), old, new) as upgrade):
         upgrade.run()
 
 
 def hosts_with_witness(old: pathlib.Path, new: pathlib.Path) -> None:
     with Cluster(old / "shard_server", quoratectl=old / "quoratectl") as cluster:
         cluster[3].flags.append("--witness")
-        with loaded_catalog(cluster, old, new) as upgrade:
+        with loaded_catalog(found_catalog(cluster), old, new) as upgrade:
             upgrade.run_with_witness()
 
 
-def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__)
-    for version in ("new", "old"):
-        parser.add_argument(version, type=lambda path: pathlib.Path(path).resolve(),
-                            help="a folder with stock, stock_client, shard_server, quoratectl and, "
-                                 "if the release has it, quorate_witness")
-    parser.add_argument("scenarios", nargs="*", help="default: all that apply")
-    given = parser.parse_args()
-    has_witnesses = has_flag(given.old / "stock", "--witness")
-    scenarios = [nodes, nodes_with_witness if has_witnesses else first_witness, hosts]
-    if has_flag(given.old / "shard_server", "--found"):
-        scenarios += [nodes_with_list, hosts_with_catalog, hosts_with_witness]
-    by_name = {scenario.__name__: scenario for scenario in scenarios}
-    if not set(given.scenarios) <= set(by_name):
-        parser.error(f"the scenarios for this release are {', '.join(by_name)}")
-    for name in given.scenarios or by_name:
-        print(f"{name} of {given.old}", flush=True)
-        by_name[name](given.old, given.new)
-
-
-if __name__ == "__main__":
-    main()
+def catalog_at_old_level(old: pathlib.Path, new: pathlib.Path) -> None:
+    """The groups of d70280c1 lack the level for state types."""
+    with Cluster(old / "shard_server", "--stable-after", 1500, ids=[],
+                 quoratectl=old / "quoratectl") as cluster:
+        archive = Archive(DATA / "d70280c1/catalog.tar.xz", cluster,
+                          {"shard_server": cluster.binary})
+        archive.open_directories()
+        with loaded_catalog(cluster, old, new, UpgradeAtOldLevel) as upgrade:
+            upgrade.run()
+        for query in archive.queries:
+            if not query["route"].endswith("/count"):
+                found = cluster[1].result(f"/v1/{query['route']}", query["body"])
+                expect(found == query["result"], (query, found))
