@@ -3,18 +3,23 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Today's programs open the directories and backups that released programs wrote.
 
-Each given program opens its own data: stock, stock2, locks, shard_server or large_store. The
-servers must have the whole state, accept a write, and keep it through a crash."""
+Each given program opens its own data; ARCHIVES has their names. quorate_witness also needs stock.
+The servers must have the whole state, accept a write, and keep it through a crash.
+record_stored.py writes the archives of a release."""
 import argparse
+import contextlib
 import functools
 import json
 import pathlib
 import shutil
+import socket
 import sys
 from collections.abc import Callable
 
 sys.dont_write_bytecode = True
-from cluster import ROOT, Cluster, Json, Server, endpoint, expect, run, until  # noqa: E402
+from cluster import (  # noqa: E402
+    PATIENCE, ROOT, Cluster, Json, Program, Server, endpoint, expect, is_listening, isolate, run,
+    until)
 from cluster.ports import try_to_reserve  # noqa: E402
 
 DATA = ROOT / "test/data/released"
@@ -153,8 +158,59 @@ def host_from_backup(cluster: Cluster, server: Server) -> None:
 
 # ---- archives of whole clusters, with the command lines and the expected answers
 
-ARCHIVES = {"stock": ["stock"], "stock2": ["stock2"], "locks": ["locks"],
-            "shard_server": ["catalog", "threads"], "large_store": ["large"]}
+ARCHIVES = {"stock": ["stock", "restored", "recovered"], "stock2": ["stock2"], "locks": ["locks"],
+            "quorate_witness": ["witness"], "rule_server": ["rule", "provisional"],
+            "own_type_server": ["own_type", "sole_voter", "rule_file"], "file_store": ["linked"],
+            "shard_server": ["catalog", "threads", "shares"], "large_store": ["large"],
+            "raw_server": ["raw"], "rule_nodes": ["rule_nodes"]}
+# The other servers of these archives start with empty directories, and the autopilot admits them.
+WITH_ONE_SURVIVOR = ("restored", "recovered")
+RAW = Program("{id} {dir}", lambda server: is_listening(server.at), has_bootstrap=False)
+
+
+def pack(folder: pathlib.Path, file: pathlib.Path) -> None:
+    """The POSIX format keeps the exact times of modification, which linked snapshots record."""
+    for each in filter(pathlib.Path.is_file, folder.rglob("*")):
+        for private in str(folder.parent), str(ROOT), socket.gethostname():
+            is_telling = len(private) > 5  # a short name occurs by chance
+            expect(not is_telling or private.encode() not in each.read_bytes(),
+                   f"{each} contains {private}")
+    file.parent.mkdir(parents=True, exist_ok=True)
+    run("tar", "-cJf", file.absolute(), "--format=posix", "--pax-option=delete=atime,delete=ctime",
+        "--sort=name", "--owner=0", "--group=0", "--numeric-owner", "-C", folder,
+        *sorted(each.name for each in folder.iterdir()))
+
+
+def membership(server: Server) -> Json:
+    """What the stored configuration determines."""
+    view = server.get("/v1/members")
+    return {"system": view.get("system"), "rule": view.get("rule"), "members": [
+        {key: member[key] for key in ("id", "votes", "zone", "witness", "priority")}
+        for member in view.get("members", [])]}
+
+
+def ask_raw(servers: list[Server], request: str) -> str:
+    """Repeats the request until one of these raw servers accepts it. Returns the value, if any."""
+    def ask(server: Server) -> str:
+        server.check_running()
+        with (contextlib.suppress(ConnectionError),
+              socket.create_connection(endpoint(server.at), PATIENCE) as link,
+              link.makefile() as replies):
+            link.sendall(f"{request}\n".encode())
+            return replies.readline()
+        return ""
+    reply = until(request, lambda: next((r for r in map(ask, servers) if r.startswith("ok")), None))
+    return reply.removeprefix("ok").strip()
+
+
+def run_rule_nodes(cluster: Cluster, verb: str) -> str:
+    for id in 1, 2, 3:
+        reserve_stored_address(stored_address(id))
+    return run(cluster.binary, verb, cwd=cluster.folder, seconds=PATIENCE)
+
+
+def stored_address(id: int) -> str:
+    return f"127.0.0.1:{29040 + id}"
 
 
 @functools.cache
@@ -165,12 +221,12 @@ def reserve_stored_address(address: str) -> str:
 
 
 class Archive:
-    def __init__(self, file: pathlib.Path, cluster: Cluster) -> None:
-        self.name, self.cluster = file.name.split(".")[0], cluster
+    def __init__(self, file: pathlib.Path, cluster: Cluster, programs: dict[str, str]) -> None:
+        self.name, self.cluster, self.programs = file.name.split(".")[0], cluster, programs
         run("tar", "-xf", file, "--no-same-owner", "-C", cluster.folder)
         self.backup = cluster.folder / f"{self.name}.backup"
-        listed = json.loads((cluster.folder / f"{self.name}.json").read_text())
-        self.command_lines, self.queries = listed["start"], listed["queries"]
+        self.listed = json.loads((cluster.folder / f"{self.name}.json").read_text())
+        self.queries = self.listed.get("queries", [])
 
     def check_answers(self) -> None:
         """The deadlines of locks are on the cluster's clock, which stands still while no server
@@ -183,21 +239,23 @@ class Archive:
     def write(self) -> None:
         server = self.cluster[1]
         result: Json
-        if self.name == "stock":
+        program = pathlib.Path(server.binary).name
+        if program in ("stock", "rule_server", "own_type_server"):
             body, route, result = {"article": "new"}, "queries/left", 30
             server.result("/v1/commands/add", body | {"count": result})
-        elif self.name == "stock2":
+        elif program == "stock2":
             body = {"article": "new"}
             server.result("/v1/commands/add", body | {"count": 30})
             server.result("/v1/commands/take", body | {"count": 1, "keep": 1})  # needs release 2
             route, result = "queries/left", 29
-        elif self.name == "locks":
+        elif program == "locks":
             body = {"lock": "new"}
             route, result = "queries/holder", server.result(
                 "/v1/commands/acquire", body | {"id": "a", "lease_ms": 3_600_000, "value": ""})
         else:
-            body, route, result = {"key": "new"}, "groups/1/queries/get", "today"
-            server.result("/v1/groups/1/commands/put", body | {"value": result})
+            group = "" if program == "file_store" else "groups/1/"
+            body, route, result = {"key": "new"}, f"{group}queries/get", "today"
+            server.result(f"/v1/{group}commands/put", body | {"value": result})
         self.queries.append({"route": route, "body": body, "result": result})
 
     def check_through_a_crash(self) -> None:
@@ -214,17 +272,60 @@ class Archive:
         expect_equal(self.cluster[1].get("/v1/catalog/groups")["groups"], "1-5", "the groups")
         assert "cannot be used again" in self.cluster.ctl("create", 6, code=1)
 
-    def open_directories(self) -> None:
-        for id, line in enumerate(self.command_lines, 1):
-            flags = line.split()[7:]  # after the program, --id, --dir and --client
-            server = self.cluster.add(id, "", *flags)
+    def check_membership(self) -> None:
+        if wanted := self.listed.get("membership"):
+            with contextlib.suppress(AssertionError):  # the comparison below says more
+                until("the members return", lambda: membership(self.cluster.leader()) == wanted)
+            expect_equal(membership(self.cluster.leader()), wanted, "the membership")
+
+    def repeat_write_of_session(self) -> None:
+        """The answers would change if it were applied again."""
+        if write := self.listed.get("session"):
+            result = post(self.cluster[1], write["route"], write["body"], Session=write["id"],
+                          Number=1)
+            expect_equal(result, write["result"], "the result of the repeated write")
+
+    def refuse_edited_rule(self) -> None:
+        """Only the stored digest can reveal the edit."""
+        server = self.cluster[1]
+        server.environment["RULE"] = "edited"
+        server.start().await_exit(1)
+        expect("has been edited" in server.output(), server.output())
+        del server.environment["RULE"]
+
+    def add_servers(self) -> None:
+        for id, line in enumerate(self.listed["start"], 1):
+            program, *words = line.split()
+            flags = words[6:]  # after --id, --dir and --client
+            server = self.cluster.add(id, self.programs[program], *flags)
             server.dir = self.cluster.folder / f"{self.name}-{id}"
-            assert server.dir.is_dir()
-            member = flags[flags.index("--found") + 1].split(",")[id - 1]
-            server.peer = reserve_stored_address(member.split("=")[1].split("/")[0])
+            assert server.dir.is_dir() or (id > 1 and self.name in WITH_ONE_SURVIVOR)
+            server.peer = reserve_stored_address(stored_address(id))
+
+    def open_directories(self) -> None:
+        self.add_servers()
+        if self.name in ("own_type", "rule_file"):
+            self.refuse_edited_rule()
+        stores = [server.dir / "store/values" for server in self.cluster if self.name == "linked"]
+        inodes = [store.stat().st_ino for store in stores]
         for server in self.cluster:
             server.start()
+        self.cluster.await_ready()
+        self.check_membership()
+        self.repeat_write_of_session()
+        if self.name == "linked":  # by its last_run, only server 2 has stopped without a crash
+            self.check_answers()
+            expect_equal([each.stat().st_ino == inode for each, inode in zip(stores, inodes,
+                                                                             strict=True)],
+                         [False, True, False], "whether each server has kept its store")
+        if self.name == "shares":
+            self.cluster.ctl("autopilot", "wait", "--wait", PATIENCE)
         self.check_through_a_crash()
+        self.check_membership()
+        if self.name == "witness":  # now each write needs the witness
+            self.cluster.settle()
+            self.cluster[2].stop()
+            self.cluster[1].result("/v1/commands/add", {"article": "alone", "count": 1})
         if self.name == "stock2":
             members = self.cluster[1].get("/v1/members")["members"]
             expect_equal([(each["zone"], each["witness"]) for each in members],
@@ -233,7 +334,7 @@ class Archive:
             self.check_catalog()
 
     def restore_backup(self) -> None:
-        server = self.cluster.add(1)
+        server = self.cluster.add(1, self.programs[self.listed["start"][0].split()[0]])
         assert "intact" in self.cluster.ctl("verify", self.backup)
         if self.backup.is_dir():  # a host serves what it has restored
             server.start("--restore", self.backup)
@@ -247,7 +348,40 @@ class Archive:
             self.check_catalog()
             self.check_answers()
 
+    def open_raw_nodes(self) -> None:
+        servers = [self.cluster.add(id) for id in (1, 2, 3)]
+        values = self.listed["values"]
+        for server in servers:
+            server.program, server.dir = RAW, self.cluster.folder / f"raw-{server.id}"
+            server.flags = [each.at for each in servers]
+            assert server.dir.is_dir()
+        for new in "first", "second":
+            for server in servers:
+                server.kill()
+            for server in servers:
+                server.start()
+            for server in servers:
+                for key, value in values.items():
+                    expect_equal(ask_raw([server], f"get {key}"), value, f"{key} at {server}")
+            ask_raw(servers, f"set {new} today")
+            values[new] = "today"
 
+    def open_rule_nodes(self) -> None:
+        """Each run adds 100, and crashes."""
+        for total in self.listed["sum"], self.listed["sum"] + 100:
+            expect_equal(run_rule_nodes(self.cluster, "open").splitlines()[-1],
+                         f"{total} {total} {total} rule", "the output")
+
+    def restore_rule_nodes(self) -> None:
+        assert "intact" in run(self.cluster.quoratectl, "verify", self.backup)
+        run_rule_nodes(self.cluster, "restore")
+        for total in self.listed["sum_in_backup"], self.listed["sum_in_backup"] + 100:
+            expect_equal(run_rule_nodes(self.cluster, "restored").splitlines()[-1],
+                         f"{total} other", "the output")
+
+
+STEPS = {"raw_server": [Archive.open_raw_nodes],  # a raw node has no backups
+         "rule_nodes": [Archive.open_rule_nodes, Archive.restore_rule_nodes]}
 CASES: dict[str, list[Callable[[Cluster, Server], None]]] = {
     "stock": [stock_from_newest_snapshot, stock_from_older_snapshot, stock_after_a_rehearsal,
               stock_from_backup],
@@ -256,12 +390,14 @@ CASES: dict[str, list[Callable[[Cluster, Server], None]]] = {
 
 
 def main() -> None:
+    isolate()  # otherwise it may have to wait for the stored addresses
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("programs", nargs="+", type=pathlib.Path)
     parser.add_argument("quoratectl")
     parser.add_argument("--archives-of", default="*", metavar="RELEASE",
                         help="for that release's examples, which need not open later archives")
     given = parser.parse_args()
+    programs = {program.name: str(program) for program in given.programs}
     for program in given.programs:
         new_cluster = functools.partial(Cluster, program, "--disk-reserve", 0, ids=[],
                                         quoratectl=given.quoratectl)
@@ -273,10 +409,10 @@ def main() -> None:
             with new_cluster() as cluster:
                 case(cluster, cluster.add(1))
         for file in archives:
-            for step in Archive.open_directories, Archive.restore_backup:
+            for step in STEPS.get(program.name, [Archive.open_directories, Archive.restore_backup]):
                 print(f"{file.relative_to(DATA)}: {step.__name__}", flush=True)
                 with new_cluster() as cluster:
-                    step(Archive(file, cluster))
+                    step(Archive(file, cluster, programs))
 
 
 if __name__ == "__main__":
