@@ -1,9 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// Services that keep structs of the library, for structs.py. This file compiles with each release
-// since d70280c1. The variable REGISTRY names the state machine; without it, the program prints the
-// JSON of a sample.
+// Services that keep structs of the library, for structs.py. This file also compiles with the
+// headers of fb26f50a. The variable REGISTRY names the state machine; without it, the program
+// prints the JSON of a sample.
 #include <cstdlib>
 #include <iostream>
 #include <map>
@@ -42,7 +42,7 @@ record sample() {
     r.catalogs[0].hosts.resize(1);
     r.catalogs[0].groups.moves_done = 5;
     r.peers[0].level_most = 3;
-#if QUORATE_VERSION >= 300
+#ifdef QUORATE_ENCODINGS_OF_0_3  // otherwise these fields are not stored
     r.members[0].is_full = true;
     r.changes[0].lent_votes->resize(1);
     r.autopilots[0].disk_losses_survived = 1U;
@@ -104,7 +104,7 @@ int main(int argc, char** argv) {
     using quorate::serve;
     char const* const variable = std::getenv("REGISTRY");
     std::string_view const name = variable ? variable : "";
-#if QUORATE_VERSION != 300 && !defined(QUORATE_ENCODINGS_OF_0_3)
+#ifndef QUORATE_ENCODINGS_OF_0_3
     if (name == "unmarked") return serve<registry<put>>(argc, argv);
 #endif
     if (name == "marked") return serve<registry<put, release<2>>>(argc, argv);

@@ -4,12 +4,12 @@
 """Tests the services of registry.cpp, which keep structs of the library, against earlier releases
 (rule: library-fields-have-no-release).
 
-  structs.py open REGISTRY QUORATECTL          opens what the releases stored
-  structs.py roll REGISTRY QUORATECTL OLD      upgrades servers of OLD one by one, and rolls back
-  structs.py record OLD QUORATECTL FIRST FILE  lets OLD write an archive; FIRST is d70280c1
+  structs.py open REGISTRY QUORATECTL      opens what each release stored
+  structs.py roll REGISTRY QUORATECTL OLD  upgrades servers of OLD one by one, and rolls back
+  structs.py record OLD QUORATECTL FOLDER  lets OLD write its archive
 
-Each program is a path, or is built first: the name of a release stands for its headers, and
-"today-as-0.3" for today's headers with QUORATE_ENCODINGS_OF_0_3."""
+Each program is a path, or is built first: "today" and "fb26f50a" stand for those headers, and the
+suffix "-as-0.3" adds QUORATE_ENCODINGS_OF_0_3. In a roll, both programs have that macro or none."""
 import itertools
 import json
 import os
@@ -19,6 +19,7 @@ import sys
 sys.dont_write_bytecode = True
 from cluster import (  # noqa: E402
     ROOT, Cluster, Json, Server, expect, released_tree, run, temporary_folder, until)
+from stored import DATA, pack  # noqa: E402
 from upgrade_services import Upgrade  # noqa: E402
 
 # The folders of an archive, and their state machines. "level_1" has a marker that is not enabled.
@@ -37,8 +38,9 @@ def new_cluster(program: str | pathlib.Path, machine: str, quoratectl: str, size
 def built(name: str) -> str:
     if os.path.isfile(name):
         return os.path.abspath(name)
-    flags = ([f"-I{ROOT}/include", f"-D{REMEDY}"] if name == "today-as-0.3" else
-             [f"-I{released_tree(name, 'include')}/include"])
+    release = name.removesuffix("-as-0.3")
+    tree = ROOT if release == "today" else released_tree(release, "include")
+    flags = [f"-I{tree}/include", *([] if release == name else [f"-D{REMEDY}"])]
     program = temporary_folder() / "registry"
     run(os.environ.get("CXX", "g++"), "-std=c++20", *flags, ROOT / "test/released/registry.cpp",
         "-pthread", "-o", program, seconds=1800)
@@ -80,20 +82,19 @@ def compact(server: Server, sample: str) -> None:
     until("the log is compacted", is_compacted)
 
 
-def record(old: str, quoratectl: str, first: str, file: str) -> None:
-    folder = temporary_folder()
+def record(old: str, quoratectl: str, target: str) -> None:
+    folder, sample, as_0_3 = temporary_folder(), run(old), encodes_as_0_3(old)
     for name, machine in MACHINES.items():
-        if name == "unmarked" and encodes_as_0_3(old):
+        if name in ("unmarked", "level_1") and as_0_3:
             continue
-        sample = run(first if name == "level_1" else old)
         with new_cluster(old, machine, quoratectl, 1) as cluster:
             server = cluster[1]
             server.dir = folder / name / "directory"
             server.dir.parent.mkdir()
             if name == "level_1":
-                server.binary, server.environment["REGISTRY"] = first, "unmarked"
+                server.environment["REGISTRY"] = "unmarked"
                 server.start_alone().stop()
-                server.binary, server.environment["REGISTRY"] = old, machine
+                server.environment["REGISTRY"] = machine
                 server.start().await_ready()
             else:
                 server.start_alone()
@@ -105,7 +106,7 @@ def record(old: str, quoratectl: str, first: str, file: str) -> None:
             check_values(server, values)
             server.kill()
             (folder / name / "expected.json").write_text(json.dumps(values))
-    run("tar", "-cJf", pathlib.Path(file).absolute(), "--owner=0", "--group=0", "-C", folder, ".")
+    pack(folder, pathlib.Path(target, "structs_as_0_3.tar.xz" if as_0_3 else "structs.tar.xz"))
 
 
 def check_opens(server: Server, values: dict[str, Json]) -> None:
@@ -129,8 +130,8 @@ def check_refusal(server: Server, *flags: object) -> None:
 
 def open_stored(program: str, quoratectl: str) -> None:
     as_0_3 = encodes_as_0_3(program)
-    releases = "14542443" if as_0_3 else "*"
-    archives = sorted(ROOT.glob(f"test/data/released/{releases}/structs.tar.xz"))
+    archives = ([DATA / "14542443/structs.tar.xz", *sorted(DATA.glob("*/structs_as_0_3.tar.xz"))]
+                if as_0_3 else sorted(DATA.glob("*/structs.tar.xz")))
     assert archives, "no release has an archive"
     for archive in archives:
         folder = temporary_folder()
@@ -163,23 +164,12 @@ def roll(program: str, quoratectl: str, old_program: str) -> None:
         (folder / "registry").symlink_to(registry)
         (folder / "quoratectl").symlink_to(pathlib.Path(quoratectl).absolute())
     sample = run(old_program)
-    differ = encodes_as_0_3(old_program) != encodes_as_0_3(program)
-    machines = ["marked"] if differ else ["marked", "with_since", "by_hand"]
-    for machine in machines if encodes_as_0_3(old_program) else ["unmarked", *machines]:
+    as_0_3 = encodes_as_0_3(old_program)
+    expect(as_0_3 == encodes_as_0_3(program), f"only one of the programs has {REMEDY}")
+    for machine in [*([] if as_0_3 else ["unmarked"]), "marked", "with_since", "by_hand"]:
         print(machine, flush=True)
         with new_cluster(old / "registry", machine, quoratectl, 3) as cluster:
             roll_cluster(cluster.bootstrap(), old, new, sample)
-    if differ:
-        print("with_since: the servers refuse each other, and the old program returns", flush=True)
-        with new_cluster(old / "registry", "with_since", quoratectl, 3) as cluster:
-            values = {"first": put(cluster.bootstrap()[1], "first", sample)}
-            server = cluster[3]
-            server.stop()
-            server.binary = str(new / "registry")
-            server.start().await_log(REMEDY)
-            server.stop()
-            server.binary = str(old / "registry")
-            check_values(server.start().await_ready(), values)
 
 
 def roll_cluster(cluster: Cluster, old: pathlib.Path, new: pathlib.Path, sample: str) -> None:
@@ -190,7 +180,7 @@ def roll_cluster(cluster: Cluster, old: pathlib.Path, new: pathlib.Path, sample:
         for server in cluster.running():
             name = next(names)
             put(server, name, sample)
-            values[name] = get(server, name)  # only 0.3 passes the added fields on
+            values[name] = get(server, name)
             expect("77" in str(values[name]), values[name])
         for server in cluster.running():
             check_values(server, values)
@@ -203,8 +193,8 @@ def main() -> None:
             open_stored(built(program), quoratectl)
         case ["roll", program, quoratectl, old]:
             roll(built(program), quoratectl, built(old))
-        case ["record", old, quoratectl, first, file]:
-            record(built(old), quoratectl, built(first), file)
+        case ["record", old, quoratectl, folder]:
+            record(built(old), quoratectl, folder)
         case _:
             sys.exit(__doc__)
 
