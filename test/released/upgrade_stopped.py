@@ -9,7 +9,7 @@ import pathlib
 
 from cluster import Cluster, Server, expect, run, until
 from operation import GroupClient, Write, check, in_parallel, put
-from upgrade_kv import KV, redis
+from upgrade_kv import KV, info, redis
 from upgrade_services import GROUPS, LARGE, route
 
 ADVICE = "doc/upgrading.md"
@@ -31,6 +31,9 @@ class Service(abc.ABC):
 
     @abc.abstractmethod
     def take_snapshot(self, server: Server) -> None: ...
+
+    def has_leader(self, server: Server) -> bool:
+        return server.status()["leader"] is not None
 
     def raise_level(self, new: pathlib.Path) -> str:
         return run(new / "quoratectl", "--at", self.cluster.at(), "upgrade")
@@ -61,6 +64,9 @@ class Kv(Service):
 
     def take_snapshot(self, server: Server) -> None:
         assert redis(server, "SAVE") == "OK"
+
+    def has_leader(self, server: Server) -> bool:
+        return info(server, "leader") != 0
 
     def raise_level(self, new: pathlib.Path) -> str:
         return run(new / "kv_ctl", "--at", ",".join(s.redis_at for s in self.cluster), "upgrade")
@@ -106,6 +112,9 @@ class Hosts(Service):
         for group in 1, 2:  # a file, and a record of the host's log
             server.result(route(group, "snapshots"))
 
+    def has_leader(self, server: Server) -> bool:
+        return any(server.get(route(group, "status"))["leader"] for group in range(1, GROUPS + 1))
+
 
 def try_rolling(service: Service, new: pathlib.Path) -> None:
     """The two old servers keep serving, and both sides log what to do."""
@@ -120,7 +129,7 @@ def try_rolling(service: Service, new: pathlib.Path) -> None:
         service.write(other)
         service.rounds += 1
         service.check(other)
-    expect(not server.is_ready(), f"{server} is ready among the old servers")
+    expect(not service.has_leader(server), f"{server} follows an old server")
     print("  a new server is refused, and the old ones keep serving", flush=True)
 
 
