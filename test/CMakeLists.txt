@@ -260,8 +260,8 @@ endif()
 quorate_check(tls_cluster 90 LONG "${here}/servers/tls_cluster/run" <tls_cluster>)
 quorate_check(backup 60 LONG <backup> SAYS "after a mistaken write: -995\nrestored: 5")
 quorate_check(billing 60 LONG <billing> SAYS "200 orders and 200 bills, no duplicates")
-quorate_check(grow 60 LONG <grow> SAYS "node 3 is a voter, lags by [0-9]+\nadded 7: [^\n]*, now 12")
-quorate_check(own_quorum 60 LONG <own_quorum> SAYS "now 5")
+quorate_check(grow 60 <grow> SAYS "node 3 is a voter, lags by [0-9]+\nadded 7: [^\n]*, now 12")
+quorate_check(own_quorum 60 <own_quorum> SAYS "now 5")
 quorate_check(shards 300 LONG <shards> SAYS
     "all 100 rows are there.*dropped the table.*all 125 rows")
 quorate_check(shard_catalog 120 LONG <shard_catalog> "${CMAKE_CURRENT_BINARY_DIR}/shard_catalog"

@@ -10,12 +10,22 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
         <stock> <stock2> <stock_tls> <stock_client> <shard_server> <live_counter> <locks>
         <locks_elect> <quorate_witness> <quoratectl> <raw_cluster> <raw_server>)
     quorate_check(released_data 600 "${here}/released/stored.py"
-        <stock> <stock2> <locks> <shard_server> <quoratectl>)
+        <stock2> <locks> <shard_server> <quoratectl>)
+    if(LINUX)  # for raw_server
+        quorate_program(file_store released/file_store.cpp LINK quorate::serve)
+        quorate_check(released_data_formats 600 "${here}/released/stored.py"
+            <stock> <quorate_witness> <rule_server> <raw_server> <file_store> <quoratectl>)
+    endif()
     quorate_check(released_data_large 600 "${here}/released/stored.py"
         <large_store> <quoratectl>)
-    if(TEST released_data_large)  # the stored clusters have fixed peer addresses
-        set_tests_properties(released_data released_data_large PROPERTIES RESOURCE_LOCK ports)
-    endif()
+    quorate_program(rule_nodes released/rule_nodes.cpp EXCLUDE_FROM_ALL)
+    quorate_check(released_data_rules 300 LONG "${here}/released/stored.py"
+        <own_type_server> <rule_nodes> <quoratectl>)
+    foreach(name data data_formats data_large data_rules)
+        if(TEST released_${name})  # the stored clusters have fixed peer addresses
+            set_tests_properties(released_${name} PROPERTIES RESOURCE_LOCK ports)
+        endif()
+    endforeach()
     quorate_program(registry released/registry.cpp LINK quorate::serve)
     quorate_check(released_structs 300 "${here}/released/structs.py" open <registry> <quoratectl>)
     quorate_check(released_version 60 "${here}/released/version")

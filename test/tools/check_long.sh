@@ -280,12 +280,9 @@ run_upgrade() { # 30: rolling upgrades from the released servers, under load
 }
 run_stored_structs() { # 10: upgrades of services that keep structs of the library
     built demo quoratectl && built clang registry || return
-    local release
-    for release in d70280c1 14542443; do
-        check test/released/structs.py roll $clang/registry $demo/quoratectl $release
-    done
+    check test/released/structs.py roll $clang/registry $demo/quoratectl fb26f50a
     check test/released/structs.py open today-as-0.3 $demo/quoratectl
-    check test/released/structs.py roll today-as-0.3 $demo/quoratectl 14542443
+    check test/released/structs.py roll today-as-0.3 $demo/quoratectl fb26f50a-as-0.3
 }
 run_released() { # 50: the released programs and commands with the current headers and tools
     install_for_all_stages
