@@ -27,14 +27,12 @@ import sys
 
 import parts
 from repository import header_texts, headers_matching, reachable
-from structure import BUNDLES, former_headers
+from structure import BUNDLES
 
 UMBRELLA = "quorate.hpp"
-# Headers at former paths: whoever has one header includes none by a path.
-LEFT_OUT = former_headers().difference(headers_matching("former_names.hpp"))
 # With one header, each file compiles the service layer.
-LEFT_OUT.update(headers_matching("service/*src.hpp service/groups/src.hpp "
-                                 "service/groups/tls_src.hpp"))
+LEFT_OUT = set(headers_matching("service/*src.hpp service/groups/src.hpp "
+                                "service/groups/tls_src.hpp"))
 # These two work where they are included, each time, so their text takes the place of that line.
 IN_PLACE = set(headers_matching("macros/push.hpp macros/pop.hpp"))
 

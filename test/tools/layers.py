@@ -90,8 +90,7 @@ def problem_of_include(header: str, target: str) -> str:
         if target not in header_texts():
             return f"there is no {target}"
         layer, other = header_layers()[header], header_layers()[target]
-        is_sibling = other == layer != "former"  # a former path leads directly to a current one
-        if not is_sibling and other not in LAYERS[layer].needs.split():
+        if other != layer and other not in LAYERS[layer].needs.split():
             return f"{layer} may not include {other} ({target}); see {TABLE}"
     elif ban := next((ban for start, ban in BANNED.items() if re.match(start, target)), None):
         if header not in exempt_from(ban):

@@ -16,7 +16,7 @@ from collections.abc import Iterator
 
 import supported
 from repository import blocks, code_of, find, header_texts, headers_matching, pages, report
-from structure import PARTS, TABLE, former_headers, header_namespaces, select
+from structure import PARTS, TABLE, header_namespaces, select
 from supported import LIST
 
 # Their names are listed where they are defined.
@@ -68,15 +68,10 @@ def declared_in(header: str) -> list[str]:
     return found
 
 
-def current_headers() -> list[str]:
-    """All headers but those with names that nobody should write any more."""
-    return [header for header in header_texts() if header not in former_headers()]
-
-
 def public_names() -> dict[str, set[str]]:
     """The names of namespace quorate itself, by the headers that declare any."""
     found: dict[str, set[str]] = {}
-    for header in current_headers():
+    for header in header_texts():
         for name in declared_in(header):
             if match := PUBLIC.fullmatch(name):
                 found.setdefault(header, set()).add(match[1])
@@ -102,7 +97,7 @@ def check_public_are_listed(listed: dict[str, supported.Header]) -> Iterator[str
 
 def check_namespaces() -> Iterator[str]:
     namespaces = header_namespaces()
-    for header in current_headers():
+    for header in header_texts():
         for name in declared_in(header):
             if not (PUBLIC.fullmatch(name) or name.startswith(f"quorate::{namespaces[header]}::")
                     or header == DECLARES_HOSTS):
@@ -111,6 +106,8 @@ def check_namespaces() -> Iterator[str]:
 
 def check_pages(listed: dict[str, supported.Header]) -> Iterator[str]:
     for page, text in pages().items():
+        if page == "doc/changelog.md":  # it names the headers that are gone
+            continue
         for place, path in find(INCLUDE_PATH, page, text):
             if path[0] not in listed:
                 yield (f"{place}: {path[0]} is not in {LIST.name}: show a supported header, or "

@@ -15,7 +15,7 @@ from collections.abc import Iterable
 
 from parts_picture import picture
 from repository import INCLUDE, ROOT, header_texts, reachable, report
-from structure import BUNDLES, LAYERS, former_headers, header_layers, needs_between
+from structure import BUNDLES, LAYERS, header_layers, needs_between
 
 PICTURE = ROOT / "doc/pictures/parts.svg"
 PAGE = ROOT / "doc/vendoring.md"
@@ -64,9 +64,9 @@ def sizes(names: set[str]) -> list[str]:
 
 
 def paths_of(bundle: str) -> list[str]:
-    """Its paths, without former ones and those that another path implies."""
+    """Its paths, without those that another path implies."""
     paths = [path for layer in LAYERS.values() if layer.bundle == bundle
-             for path in layer.paths.split() if f"quorate/{path}" not in former_headers()]
+             for path in layer.paths.split()]
     if bundle == "node":
         paths = [*sorted(path for path in paths if "/" in path), "*.hpp"]
     if bundle == "protocol":  # its single files are too many to list

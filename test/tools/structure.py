@@ -49,7 +49,6 @@ class Part(NamedTuple):
     allows: dict[Ban, str] = {}
     namespaces: dict[str, str] = {}  # namespace -> the headers that use it instead of their folder
     asserts: str = ""  # headers in which each stated precondition is asserted
-    former: str = ""  # paths and names that are kept only for released programs
 
 
 class Bundle(NamedTuple):
@@ -70,8 +69,6 @@ HOST = (f"{NODE} {POLICIES} host_status host_metrics shared_log shared_snapshots
 CLIENT = f"{NODE} {POLICIES} machines threaded_node host_status host_metrics client"
 SERVICE = f"{CLIENT} analysis piloting backups service"
 CATALOG = "catalog_status catalog_metrics cataloging"
-
-FORMER = "crc32c.hpp effects.hpp former_names.hpp node/node.hpp splitmix64.hpp uuid_text.hpp"
 
 PARTS = {
     "common": Part(
@@ -164,9 +161,7 @@ PARTS = {
          "calls": Layer("driver/calls/ driver/machine/", CALLS),
          "driver": Layer("driver/", f"{CALLS} core driver_steps"),
          "node": Layer("admission.hpp node.hpp rule_policies.hpp rules_src.hpp src.hpp node/",
-                       f"{NODE} core clocks machines former"),
-         "former": Layer(FORMER, f"{COMMON} core status log_stores snapshot_stores observers "
-                                 "node_values node"),
+                       f"{NODE} core clocks machines"),
          "threaded_node": Layer("threaded_node.hpp service/process/context_thread.hpp", NODE),
          "umbrella": Layer("quorate.hpp", f"{NODE} {POLICIES}")},
         allows={Ban.REAL_TIME: "machines/sessions.hpp", Ban.SYSTEM: "driver/sync_signal.hpp",
@@ -175,13 +170,10 @@ PARTS = {
                     "option_checks": "node/options.hpp", "rehearsals": "node/rehearsal.hpp",
                     "retries": "node/retry.hpp node/session.hpp",
                     "until": "node/office.hpp node/until.hpp"},
-        asserts="driver/", former=FORMER),
+        asserts="driver/"),
     "analysis": Part(
         "evaluates quorum systems", "analysis/analyze.hpp",
-        {"analysis": Layer("analysis/ membership/survival.hpp quorums/analysis.hpp "
-                           "quorums/availability.hpp quorums/load.hpp quorums/minimal_quorums.hpp "
-                           "quorums/search.hpp quorums/strategy.hpp", MEMBERSHIP, "analysis")},
-        former="quorums/"),
+        {"analysis": Layer("analysis/ membership/survival.hpp", MEMBERSHIP, "analysis")}),
     "autopilot": Part(
         "manages a cluster's members", "autopilot.hpp",
         {"piloting": Layer("autopilot.hpp piloting/", f"{CALLS} node")},
@@ -359,11 +351,6 @@ def select(part: str, paths: str) -> list[str]:
 def exempt_from(ban: Ban) -> set[str]:
     return {header for name, part in PARTS.items()
             for header in select(name, part.allows.get(ban, ""))}
-
-
-@functools.cache
-def former_headers() -> set[str]:
-    return {header for name, part in PARTS.items() for header in select(name, part.former)}
 
 
 @functools.cache

@@ -22,8 +22,8 @@ TABLE_ROW = r"\s*case [\w:]+: return\s*;"  # maps a value to a text; it adds not
 # Besides C++ files and scripts, these have their columns checked.
 TRACES = files_matching("test/protocol/scripts/*.txt")
 OTHER_FILES = TRACES | files_matching("**/*.md", "**/*.cmake", "**/CMakeLists.txt", "**/Jamfile")
-NOT_READ = files_matching("test/fuzz/corpus/", "test/released/2dab5b9/", "doc/reference/",
-                          "test/released/surface/types.hpp")  # generated, or as released
+NOT_READ = files_matching("test/fuzz/corpus/", "doc/reference/",
+                          "test/released/surface/types.hpp")  # generated
 WITHOUT_LICENSE = files_matching("test/compile/must_not_compile/")
 [TEST_MAIN] = files_matching("test/main.cpp")
 # What a page cannot wrap: a fenced block, a row of a table, a link on a line of its own.

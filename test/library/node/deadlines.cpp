@@ -56,10 +56,6 @@ void call_everything(Node& node, MakeToken token, Then then) {
     then([&] { return node.async_lead(token()); });
     then([&] { return quorate::async_propose_until(node, 1, 1s, token()); });
     then([&] { return quorate::backups::async_take(node, token()); });
-#pragma GCC diagnostic push
-#pragma GCC diagnostic ignored "-Wdeprecated-declarations"
-    then([&] { return node.async_wait_stopped(token()); });
-#pragma GCC diagnostic pop
     then([&] { return node.async_stop(token()); });
 }
 

@@ -8,7 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <quorate/quorums/analysis.hpp>
+#include <quorate/analysis/analyze.hpp>
 #include <string>
 #include <support/kinds.hpp>
 #include <support/seeds.hpp>

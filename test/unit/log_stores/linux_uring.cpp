@@ -3,7 +3,6 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/log_stores/linux_aio.hpp>
 #include <quorate/log_stores/linux_uring.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/log_stores/wal.hpp>

@@ -24,11 +24,6 @@ BOOST_AUTO_TEST_CASE(a_slow_load_blocks_no_handler_and_loses_no_signal) {
     };
     int loads = 0;
     files.watch({.option = "--users", .files = {{}, load}, .loaded = [&] { ++loads; }});
-    int unwatched_loads = 0;
-    files.add({"--old", [&] {
-                   unwatched_loads += network.get_executor().running_in_this_thread() ? 1 : 100;
-                   return std::string{};
-               }});
     reloader::running const running{files};
     for (int i = 0; i != 2; ++i) {
         BOOST_REQUIRE(std::raise(SIGHUP) == 0);
@@ -38,7 +33,6 @@ BOOST_AUTO_TEST_CASE(a_slow_load_blocks_no_handler_and_loses_no_signal) {
     BOOST_TEST(loads == 0);
     release.set_value();
     while (loads != 2) BOOST_REQUIRE(network.run_one_for(patience) == 1U);
-    BOOST_TEST(unwatched_loads == 2);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
