@@ -20,7 +20,7 @@ enum class disk_health : std::uint8_t {
     hung,  ///< the host keeps its links down (rule: hung-host-withdraws)
 };
 
-/// The bit of a pulse's `round` that reports a slow disk. Older hosts ignore it.
+/// The bit of a pulse's `round` that reports a slow disk.
 inline constexpr std::uint64_t slow_disk_bit = 1U << 8U;
 /// A disk is hung once a call has lasted this many election timeouts.
 inline constexpr int hung_disk_timeouts = 10;

@@ -51,16 +51,14 @@ BOOST_FIXTURE_TEST_CASE(a_destruction_spares_a_group_that_was_restored_while_it_
 // (rule: drop-spares-members)
 BOOST_FIXTURE_TEST_CASE(only_a_member_with_a_leader_confirms_another_copy, caller) {
     byte_string const uuid{std::byte{7}};
-    auto const confirms = [&](bool force, cataloging::reply const& r) {
-        calls.add_search(
-            1, {.what = verb::locate, .hosts = {node_id{1}}, .bytes = uuid, .force = force},
-            {node_id{2}}, 0s, out);
+    auto const confirms = [&](cataloging::reply const& r) {
+        calls.add_search(1, {.what = verb::locate, .hosts = {node_id{1}}, .bytes = uuid},
+                         {node_id{2}}, 0s, out);
         return calls.on_answer({2}, {1, verb::locate, r}, 0s).value().host == node_id{2};
     };
-    BOOST_TEST(confirms(false, {.changed = 1, .backup = uuid, .host = {2}}));
-    BOOST_TEST(!confirms(true, {.backup = uuid, .host = {2}}));
-    for (bool const force : {false, true})  // the answer of an older host
-        BOOST_TEST(confirms(force, {.changed = 1, .host = {2}}) == force);
+    BOOST_TEST(confirms({.changed = 1, .backup = uuid, .host = {2}}));
+    BOOST_TEST(!confirms({.backup = uuid, .host = {2}}));
+    BOOST_TEST(!confirms({.changed = 1, .host = {2}}));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -49,7 +49,7 @@ struct scene {
                         1};
             h.health = host_health::working;
             h.groups_max = 1000;
-            h.is_admitted = h.is_extended = true;
+            h.is_admitted = true;
         }
         record({members.empty() ? group_state::creating : group_state::live, base});
         std::vector<seat> seats;

@@ -335,9 +335,6 @@ BOOST_AUTO_TEST_CASE(a_stopped_replica_is_rebuilt_in_place_while_the_others_work
     BOOST_TEST(!s.next());
     auto const o = later().what;
     BOOST_TEST((o.what == order_kind::erase && may_delete(o, s.on(3))));
-    s.host(3).is_extended = false;
-    BOOST_TEST(!later().is_possible());
-    s.host(3).is_extended = true;
     s.on(1).seats[1].witness = true;
     BOOST_TEST(!later().is_possible());
     s.on(1).seats[1].witness = false;

@@ -24,7 +24,6 @@ struct polled_hosts {
         status_copy copy;
         address_map directory;
         duration informed_at{};
-        bool is_old = false;  ///< it runs d70280c1
         bool is_down = false;
     };
 
@@ -58,12 +57,13 @@ struct polled_hosts {
     std::size_t deliver(node_id to, host_message const& m) {
         auto& h = hosts.at(to);
         auto const bytes = cataloging::encode_message(m);
-        if (h.is_down || (h.is_old && bytes.front() != std::byte{1})) return 0;
-        auto const p = std::get<poll>(decode_value<host_message>(bytes).value());
+        if (h.is_down) return 0;
+        host_message read;
+        BOOST_REQUIRE(decode_message(bytes, read));
+        auto const& p = std::get<poll>(read);
         if (h.copy.take(p)) h.informed_at = now;
         if (!p.hosts.empty()) h.directory = p.hosts;
-        cataloging::report r{
-            p.id, {.store = {5, to.value}, .catalog = p.catalog, .is_extended = !h.is_old}, {1}};
+        cataloging::report r{p.id, {.store = {5, to.value}, .catalog = p.catalog}, {1}};
         r.status_version = h.copy.version_for(p.id);
         leader.on_report(to, r, out);
         return bytes.size() + cataloging::encode_message(r).size();
@@ -88,19 +88,14 @@ BOOST_AUTO_TEST_CASE(idle_traffic_grows_linearly_even_with_a_dead_host) {
     BOOST_TEST(bytes_of(40) == 8 * bytes_of(5));
 }
 
-BOOST_AUTO_TEST_CASE(restarted_and_older_hosts_get_everything_with_the_next_poll) {
+BOOST_AUTO_TEST_CASE(restarted_hosts_get_everything_with_the_next_poll) {
     polled_hosts f{3};
-    f.hosts.at({3}).is_old = true;
     f.run_for(4s);
-    for (auto& each : f.hosts)
-        each.second = {.copy = {}, .directory = {}, .is_old = each.second.is_old};
+    for (auto& each : f.hosts) each.second = {};
     f.run_for(500ms);
     for (auto const& each : f.hosts)
         BOOST_TEST(
             (each.second.copy.status().hosts.size() == 3 && each.second.directory.size() == 3));
-    f.hosts.at({2}).is_old = true;  // it is rolled back
-    f.run_for(2s);
-    for (auto const& each : f.hosts) BOOST_TEST((f.now - each.second.informed_at < 500ms));
 }
 
 /// A status that the test changes, and one host that follows it.
@@ -111,7 +106,7 @@ struct followed_status {
     poll next_poll() {
         id.sent_at += 500ms;
         feed.publish(truth, directory, id.sent_at);
-        poll p{.id = id, .is_extended = true};
+        poll p{.id = id};
         feed.fill(acknowledged, p);
         return p;
     }
