@@ -215,8 +215,8 @@ public:
     /// arrives, and a later one may be lower. It is not below the time of any acknowledged write.
     ///
     /// Completes with the time, or at the call's deadline. Signature: void(error_code,
-    /// cluster_time). Further errors: request_invalid (the server's machine has no clock, or the
-    /// server is too old). Cancellation (all types): `cancelled`.
+    /// cluster_time). Further errors: request_invalid (the server's machine has no clock).
+    /// Cancellation (all types): `cancelled`.
     template <class Token>
     auto async_time(time_limit timeout, Token&& token) {
         return start<cluster_time, errc::frame_corrupt>({.kind = service::call_kind::read},

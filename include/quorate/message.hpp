@@ -208,7 +208,7 @@ struct forward {
 struct forward_reply {
     std::uint64_t number = 0;
     errc error = errc::ok;
-    log_index at{};  ///< ok: of its entry; none from a leader of protocol version 2
+    log_index at{};  ///< ok: of its entry
     friend bool operator==(forward_reply const&, forward_reply const&) = default;
 };
 

@@ -20,10 +20,10 @@ struct announced_addresses {
 
     std::string client{};  ///< for the program's clients
     std::string admin{};   ///< for operators' tools
-    /// Of its program. Set whenever an address is, from protocol version 5 on.
+    /// Of its program. Set whenever an address is.
     std::string version{};
 
-    // From protocol version 5 on (doc/autopilot.md):
+    // For the autopilot (doc/autopilot.md):
     std::string zone{};  ///< where it runs; empty if it does not say
     /// It has an autopilot. If it is no member, its questions are requests to be admitted.
     bool autopilot = false;
@@ -42,14 +42,12 @@ struct peer_identity {
     log_id configuration;         ///< its newest one; none if it knows none yet
     std::string answered_at;      ///< where this node dialled it; empty if it dialled this node
     std::string first_members{};  ///< of the cluster that it bootstraps; empty if it does not
-    /// The highest level that it knows (membership_report::level); 0: it is of protocol version 2.
+    /// The highest level that it knows (membership_report::level).
     std::uint32_t level_most = 0;
-    announced_addresses announced{};                  ///< empty before protocol version 4
-    bool knows_witnesses = true;                      ///< false before protocol version 5
+    announced_addresses announced{};
+    bool knows_witnesses = true;                      ///< always true; part of the encoding
     codecs::field_of_0_3<std::string> affiliation{};  ///< see `local_identity`
-    /// It sends a chunk of a snapshot again if its transport refuses it, so many may be asked for
-    /// at once. False before protocol version 6.
-    codecs::field_of_0_3<bool> retries_chunks{};
+    codecs::field_of_0_3<bool> retries_chunks{};      ///< always true; part of the encoding
 };
 
 }  // namespace quorate::inline v1

@@ -169,15 +169,16 @@ bool may_be_of_later_program(message const& m) {
 /// True if it is a message.
 bool check_frame(frame&& f, bytes_view came) {
     frame_head head;
-    auto const version = f.version;
-    if (auto const c = to_cluster(f); c && version == protocol_version_least) {
+    // Only this version is written, and the checksum covers it.
+    bool const is_canonical = reader{came.subspan(8)}.u8() == protocol_version;
+    if (auto const c = to_cluster(f); c && is_canonical) {
         encode_cluster_bound(head, group, *c);
         require_bytes(head, {}, came);
     }
     auto const p = to_parcel(std::move(f));
     if (!p) return false;
-    encode_head(head, group, *p, version);
-    if (!may_be_of_later_program(p->message)) require_bytes(head, *p, came);
+    encode_head(head, group, *p);
+    if (is_canonical && !may_be_of_later_program(p->message)) require_bytes(head, *p, came);
     if (auto const* a = std::get_if<messages::append>(&p->message.body)) check_entries(*p, *a);
     return true;
 }

@@ -51,7 +51,6 @@ inline std::uint8_t byte_of(quorate::member_id m) { return static_cast<std::uint
 
 /// Reads fields, as wire::get does.
 struct small_get {
-    static constexpr std::uint16_t version = quorate::transports::wire::newest_version;
     input& in;
     point_of_view const& seen;
 
@@ -98,7 +97,6 @@ private:
 
 /// Writes the fields of a message of a small cluster, as wire::put does.
 struct small_put {
-    static constexpr std::uint16_t version = quorate::transports::wire::newest_version;
     quorate::writer& out;
 
     template <class Number>

@@ -18,7 +18,6 @@ namespace transports_test {
 
 struct draw {
     std::mt19937_64 engine;
-    static constexpr std::uint16_t version = quorate::transports::wire::newest_version;
 
     std::uint64_t operator()() { return engine(); }
     std::uint64_t below(std::uint64_t bound) { return engine() % bound; }

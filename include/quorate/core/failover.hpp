@@ -37,8 +37,8 @@ bool is_failing_over(state<Rules> const& s) {
 /// Whether voter `a` campaigns before voter `b`: the higher priority first, then the lower id.
 ///
 /// The groups of a host use their replicas' random store UUIDs before the id, or else one host
-/// would get all leaders of a dead one (rule: ties-differ-by-group). An earlier release does not,
-/// and two rivals that each come first would block each other. So the id soon decides again.
+/// would get all leaders of a dead one (rule: ties-differ-by-group). Hosts of quorate 0.4 let the
+/// id decide again soon. All must agree, or two rivals that each come first block each other.
 template <class Rules>
 bool campaigns_before(state<Rules> const& s, member_id a, member_id b) {
     auto const priority = [&](member_id who) {

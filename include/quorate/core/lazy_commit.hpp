@@ -17,8 +17,7 @@
 
 /// A follower without readers is *lazy*: it learns the commit index only from the next append or
 /// heartbeat, which halves the messages of a write. Each acknowledgement says whether its sender is
-/// lazy, and older releases never are (rule: readers-get-commits-at-once). Only groups that can
-/// rest do this.
+/// lazy (rule: readers-get-commits-at-once). Only groups that can rest do this.
 namespace quorate::inline v1::core {
 
 /// For how many election timeouts after a local read a follower expects another one.

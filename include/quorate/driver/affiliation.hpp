@@ -20,7 +20,7 @@
 namespace quorate::inline v1::driver {
 
 /// What a server with an automatic start says in handshakes about where it belongs
-/// (doc/formats/wire.md). All fields are empty for other nodes, and before protocol version 6.
+/// (doc/formats/wire.md). All fields are empty for other nodes.
 struct affiliation {
     /// Identifies the backup from which its cluster was restored. Without a cluster, the server
     /// itself was restored or recovered, and does not serve yet. Otherwise 0.
@@ -66,7 +66,7 @@ inline std::string string_of(bytes_view bytes) {
 }
 
 /// Begins the `first_members` of a server that waits with data. A custom transport may drop the
-/// affiliation. An earlier release ignores it, but does not bootstrap if the lists differ.
+/// affiliation, but no node bootstraps while the lists differ.
 inline constexpr char const* restored_prefix = "restored: ";
 
 /// Whether this peer has data from a restore or a recovery, and no cluster yet.

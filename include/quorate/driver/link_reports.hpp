@@ -25,8 +25,8 @@ namespace quorate::inline v1::driver {
 /// Tells a leader which members its followers cannot connect to (rule: one-failure-margin).
 ///
 /// A follower repeats its report while it lacks a link, so a healthy cluster sends none. A report
-/// is a `forward_reply` whose number no write has, which earlier releases ignore
-/// (rule: old-peers-read-all). Its body is a list of IDs. Used on the node's strand.
+/// is a `forward_reply` whose number no write has (rule: old-peers-read-all). Its body is a list of
+/// IDs. Used on the node's strand.
 class link_reports {
 public:
     static constexpr std::uint64_t reply_number = ~std::uint64_t{1};

@@ -191,8 +191,7 @@ inline void encode(writer& out, group_id group, catalog const& r) {
 /// No entry has term 0, so no snapshot has this base.
 inline constexpr log_id pending_change_base{{0}, {1}};
 
-/// Writes a `state` that `start` discards. Release 7400c5e0 skips that pair, so a host can return
-/// to that release.
+/// Writes a `state` that `start` discards. That pair is the stored form of a `pending_change`.
 inline void encode(writer& out, group_id group, pending_change const& r) {
     writer payload;
     payload.u8(static_cast<std::uint8_t>(r.what));

@@ -23,8 +23,8 @@ struct era {
     friend bool operator==(era const&, era const&) = default;
 };
 
-/// The payload of a configuration entry begins with its format. A node of protocol version 2 reads
-/// the first one only, so the other one is written once there is an era to tell.
+/// The payload of a configuration entry begins with its format. The first one has no era, and is
+/// written until the cluster has one.
 inline constexpr std::uint8_t plain_format = 2;
 inline constexpr std::uint8_t era_format = 3;
 /// Like `era_format`, but the era may be empty. It is written while a member is a witness, so that

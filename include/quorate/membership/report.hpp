@@ -56,7 +56,7 @@ struct wanted_membership {
     bool force = false;
     /// How many alternatives of the machine's command type may be used from then on: at most
     /// `level_possible` of the report, and never fewer than now. 0: as many as now. There is no way
-    /// back, neither to a program that knows fewer, nor to protocol version 2 (doc/upgrading.md).
+    /// back to a program that knows fewer (doc/upgrading.md).
     std::uint32_t level = 0;
     /// Pauses or resumes the autopilot; without a value it stays as it is. Needs the same level as
     /// zones.
@@ -90,8 +90,7 @@ struct member_report {
     /// Its disk has lost entries, and it has no vote until it has them back. Known of all members
     /// by the leader, and of itself by each node.
     bool repairs = false;
-    // The former names of `reachable` and `other_store`. (If they were marked as deprecated, g++
-    // would warn of each copy of a report.)
+    // Copies of `reachable` and `other_store`. They are part of this struct's encoding.
     reachability answers{};
     std::optional<incarnation> impostor{};
     /// The time that the network takes from the reporting node to this member and back, without
@@ -147,7 +146,7 @@ struct membership_report {
     log_index last_index{};              ///< where this node's log ends
     std::vector<member_report> members;  ///< of both halves during a change
     /// How many alternatives of the machine's command type may be used. 0: all members must have
-    /// the same type, as with protocol version 2.
+    /// the same type.
     std::uint32_t level = 0;
     /// How many of them all members know, learners too, but no witness. One that is not connected
     /// counts as `level`.

@@ -103,8 +103,6 @@ public:
     /// What the handshake told about the peer. Before `is_established` it may be a lie, and only
     /// the id is used then, to name it in the report.
     peer_identity const& peer() const { return peer_; }
-    /// In which version to speak with the peer.
-    std::uint16_t version() const { return version_; }
     std::string const& place() const { return place_; }
     /// Why it ended, if that is worth telling.
     failure const& why() const { return why_; }
@@ -133,7 +131,6 @@ public:
         if (auto bad = judge_reply(self, group, expected_, *reply))
             return fail(bad.code == errc::certificate_invalid ? named(bad) : bad);
         peer_ = to_peer(reply->identity.sender, place_);
-        version_ = common_version(reply->identity.versions);
         return on(event::welcome);
     }
     /// The other side has nothing to say once it has answered.
@@ -238,7 +235,6 @@ private:
     node_id expected_;   ///< none if it was accepted
     std::string place_;  ///< where it was dialled, or from where it was accepted
     lane carries_ = lane::messages;
-    std::uint16_t version_ = protocol_version_least;
     stage at_ = stage::idle;
     peer_identity peer_;
     failure why_;

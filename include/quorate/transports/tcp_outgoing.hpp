@@ -177,7 +177,6 @@ private:
     }
 
     void serve() {
-        outbox_.speak(state_.version());
         timer_.cancel();
         end_if_idle();
         stream_.async_read_some(

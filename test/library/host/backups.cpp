@@ -48,7 +48,7 @@ struct counts {
     }
     State state{};
 };
-/// Like a program of release d70280c1, it records no types of its state.
+/// It records no types of its state.
 struct untyped_counts : counts<sum_first> {
     void save(writer& out) const { out(state); }
     void load(reader& in) { in(state); }
@@ -262,8 +262,7 @@ BOOST_AUTO_TEST_CASE(a_host_whose_state_has_other_fields_does_not_open) {
     }
 }
 
-// Host 2 must stay able to return to its earlier release.
-BOOST_AUTO_TEST_CASE(a_new_group_records_no_types_while_one_of_its_hosts_has_only_old_groups) {
+BOOST_AUTO_TEST_CASE(the_level_of_a_new_group_does_not_depend_on_the_other_groups_of_its_hosts) {
     fleet<default_policies, untyped_counts> old;
     BOOST_REQUIRE(!old.open(2));
     BOOST_REQUIRE(
@@ -276,19 +275,7 @@ BOOST_AUTO_TEST_CASE(a_new_group_records_no_types_while_one_of_its_hosts_has_onl
     BOOST_REQUIRE(!completed([&](auto h) {
         f.at(1).async_create({2}, f.members({1, 2}), std::move(h));
     }));
-    auto group = f.at(1).find({2});
-    BOOST_TEST(group->status().level == 1U);
-    BOOST_TEST(eventually([&] {
-        std::uint32_t possible = 0;
-        completed([&](auto h) {
-            group->async_membership(
-                [&possible, h = std::move(h)](error_code ec, auto const& r) mutable {
-                    possible = r.level_possible;
-                    h(ec);
-                });
-        });
-        return possible == (1 | levels::with_state_types);
-    }));
+    BOOST_TEST(f.at(1).find({2})->status().level == (1U | levels::with_state_types));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_group_is_salvaged_without_the_command_that_throws, fixture) {

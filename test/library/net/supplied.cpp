@@ -99,18 +99,6 @@ BOOST_AUTO_TEST_CASE(tunnels_report_questions_and_stopped_peers) {
     BOOST_TEST(run_until(ctx, [&] { return !a.seen.down.empty(); }));
 }
 
-BOOST_FIXTURE_TEST_CASE(an_old_peer_gets_frames_of_its_version, manual_dialling) {
-    own_station a{*ctx, identity(1), options};
-    a.end.connect({2}, "old.invalid:2");
-    tunnel const old{attempt(0)};
-    auto const reply = encode(hello_reply{{}, {{2, 2}, 1, {}, identity(2)}});
-    BOOST_REQUIRE(old.write({reinterpret_cast<char const*>(reply.data()), reply.size()}));
-    BOOST_REQUIRE(run_until(*ctx, [&] { return a.end.send(heartbeat(1, 2, 1)); }));
-    BOOST_TEST(old.read().starts_with("quorate"));
-    a.end.flush();
-    BOOST_TEST(old.read().at(8) == '\2');
-}
-
 BOOST_FIXTURE_TEST_CASE(only_a_refused_attempt_shows_that_a_peer_is_down, manual_dialling) {
     own_station a{*ctx, identity(1), options};
     a.end.connect({2}, "first.invalid:2,[::1]:3");

@@ -78,11 +78,9 @@ struct servers : belongings, basic_cluster<test_policies, leveled_counter> {
         BOOST_REQUIRE(until([&] { return all_are_admitted(); }));
     }
     /// Bootstraps the listed servers as a program without an autopilot does.
-    void bootstrap_plainly(std::uint64_t old_program = 0) {
+    void bootstrap_plainly() {
         for (auto const& m : listed) {
-            auto o = options_of(m.id.value);
-            o.transport.knows_witnesses = m.id.value != old_program;
-            make(m.id.value, std::move(o));
+            make(m.id.value, options_of(m.id.value));
             auto& node = (*this)[m.id.value];
             if (!zones[m.id.value].empty()) BOOST_TEST(!node.announce_zone(zones[m.id.value]));
             if (m.id.value == 1) node.async_bootstrap(listed, expect_success);
@@ -461,18 +459,6 @@ BOOST_FIXTURE_TEST_CASE(zones_need_no_autopilot_and_machines_do_not_see_their_le
     BOOST_REQUIRE(until([&] { return seen.calls != 0; }));
     BOOST_REQUIRE(seen.value.commands.size() == 1U);
     BOOST_TEST(seen.value.commands[0].level == 1U);
-}
-
-// (rule: zones-need-their-level) (rule: all-know-the-level)
-BOOST_FIXTURE_TEST_CASE(an_older_program_keeps_the_cluster_below_the_level_of_zones, servers) {
-    zones = {"", "a", "b"};
-    bootstrap_plainly(3);
-    lead_at(1);
-    BOOST_TEST(look().level == 1U);
-    BOOST_TEST(look().level_possible == 1U);
-    BOOST_TEST(member(2).zone == "");
-    BOOST_TEST(member(2).announced_zone == "b");
-    BOOST_TEST(set_level(look().level_known) == errc::configuration_invalid);
 }
 
 // (rule: levels-never-fall)

@@ -193,8 +193,6 @@ BOOST_AUTO_TEST_CASE(the_report_stays_when_the_odd_node_spreads_its_state) {
                    std::string::npos);
 }
 
-// A node that compares nothing treats these messages as earlier releases do.
-// (rule: old-peers-read-all)
 BOOST_AUTO_TEST_CASE(a_member_that_does_not_compare_is_left_out) {
     store_cluster<durable_form> c;
     c.halt(3);

@@ -130,36 +130,16 @@ struct test_snapshots : kept_snapshots {
 /// none of them. So it is with real sockets for a moment, whenever a node is new.
 struct test_transport {
     struct options : quorate::transports::in_process::options {
-        bool const* may_dial = nullptr;  ///< null: it may
-        bool const* is_old = nullptr;    ///< it says no more than protocol version 2
-        bool knows_witnesses = true;
-        bool knows_state_types = true;
+        bool const* may_dial = nullptr;                   ///< null: it may
         std::function<void(quorate::parcel&)> on_send{};  ///< sees each parcel, and may change it
     };
     template <class Executor, class Receiver>
     struct endpoint : quorate::transports::in_process::endpoint<Executor, Receiver> {
         using base = quorate::transports::in_process::endpoint<Executor, Receiver>;
         endpoint(Executor const& executor, options const& o, Receiver& receiver)
-            : base{executor, o, receiver},
-              may_dial{o.may_dial},
-              is_old{o.is_old},
-              knows_witnesses{o.knows_witnesses},
-              knows_state_types{o.knows_state_types},
-              on_send{o.on_send} {}
-        quorate::failure listen(quorate::local_identity self) {
-            self.knows_witnesses = knows_witnesses;
-            self.knows_state_types = knows_state_types;
-            return base::listen(self);
-        }
-        void introduce(quorate::local_identity self) {
-            self.knows_witnesses = knows_witnesses;
-            self.knows_state_types = knows_state_types;
-            base::introduce(self);
-        }
+            : base{executor, o, receiver}, may_dial{o.may_dial}, on_send{o.on_send} {}
         bool send(quorate::parcel&& p) {
             if (on_send) on_send(p);
-            auto* const r = std::get_if<quorate::messages::forward_reply>(&p.message.body);
-            if (r && is_old && *is_old) r->at = {};
             return base::send(std::move(p));
         }
         void connect(quorate::node_id id, std::string const& address) {
@@ -177,9 +157,6 @@ struct test_transport {
             base::flush();
         }
         bool const* may_dial;
-        bool const* is_old;
-        bool knows_witnesses;
-        bool knows_state_types;
         std::function<void(quorate::parcel&)> on_send;
         std::map<quorate::node_id, std::string> later;
     };
@@ -335,7 +312,6 @@ public:
         o.snapshots.kept = &c.disk(id).snapshots;
         o.transport.hub = &c.hub;
         o.transport.listen = address(id);
-        o.transport.is_old = &c.is_old;
         o.clock = c.clock;
         o.entropy.next = id * 1000 + ++c.starts_;
         return o;
@@ -433,7 +409,6 @@ public:
 
     quorate::transports::in_process_hub hub;
     quorate::clocks::manual clock;
-    bool is_old = false;  ///< each node says no more than protocol version 2
 
 private:
     std::vector<std::unique_ptr<test_disk>> disks_;

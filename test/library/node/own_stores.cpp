@@ -438,19 +438,4 @@ BOOST_AUTO_TEST_CASE(an_edited_digest_only_raises_an_alert_at_a_start) {
     BOOST_TEST(c.vaults[3].total == 40);
 }
 
-// (rule: old-peers-read-all)
-BOOST_AUTO_TEST_CASE(a_peer_that_reads_no_types_gets_no_digest) {
-    vault_cluster<checked> c;
-    c.adjust = [](auto& o) { o.transport.knows_state_types = o.id.value != 3; };
-    c.vaults[1].total = 40;
-    c.launch_all();
-    BOOST_REQUIRE(c.has_caught_up(3));
-    for (std::uint64_t const id : {1U, 3U}) {
-        auto& snapshots = c.disk(id).snapshots;
-        refusing_snapshots::source from;
-        BOOST_REQUIRE(!snapshots.pin(snapshots.list().at(0), from));
-        BOOST_TEST(from.head().state_types.empty() == (id == 3));
-    }
-}
-
 BOOST_AUTO_TEST_SUITE_END()

@@ -64,48 +64,26 @@ BOOST_AUTO_TEST_CASE(a_write_through_one_node_is_in_the_next_read_at_another) {
 
 // (rule: seen-before-told)
 BOOST_AUTO_TEST_CASE(a_forwarded_write_is_seen_before_it_is_applied_here) {
-    for (bool const has_old_leader : {false, true}) {
-        boost::asio::io_context machine;  // runs only at the end
-        cluster c;
-        BOOST_REQUIRE(c.start());
-        BOOST_REQUIRE(add(c, c.leader(), 1));
-        auto const at = c.follower();
-        c.destroy(at);
-        c.settle();
-        auto options = cluster::options(at, c);
-        options.machine = machine.get_executor();
-        c.make(at, options);
-        c[at].async_open([](error_code, quorate::start_report const&) {});
-        BOOST_REQUIRE(c.until([&] { return c.all_know_leader(); }));
-        c.is_old = has_old_leader;
-        BOOST_TEST(add(c, at, 7));
-        BOOST_TEST((c[at].status().applied < c[at].seen().at));
-        BOOST_TEST((c[at].seen().at == c[c.leader()].status().applied));
-        c.destroy(at);
-        do {
-            c.settle();
-            machine.restart();
-        } while (machine.poll() != 0);
-    }
-}
-
-// During an upgrade. Otherwise the write would be missing in the next read there.
-BOOST_AUTO_TEST_CASE(a_leader_that_does_not_say_where_a_write_stands_is_asked_before_it_is_told) {
+    boost::asio::io_context machine;  // runs only at the end
     cluster c;
     BOOST_REQUIRE(c.start());
     BOOST_REQUIRE(add(c, c.leader(), 1));
-    c.is_old = true;
-    auto const one = c.follower();
-    log_position seen;
-    read done;
-    c[one].async_propose(7, [&](error_code ec, std::int64_t now) {
-        seen = c[one].seen();
-        done = {1, ec, now};
-    });
-    BOOST_REQUIRE(c.until([&] { return done.calls != 0; }));
-    BOOST_TEST(!done.ec);
-    BOOST_TEST(done.value == 8);
-    BOOST_TEST((c[c.leader()].status().applied <= seen.at));
+    auto const at = c.follower();
+    c.destroy(at);
+    c.settle();
+    auto options = cluster::options(at, c);
+    options.machine = machine.get_executor();
+    c.make(at, options);
+    c[at].async_open([](error_code, quorate::start_report const&) {});
+    BOOST_REQUIRE(c.until([&] { return c.all_know_leader(); }));
+    BOOST_TEST(add(c, at, 7));
+    BOOST_TEST((c[at].status().applied < c[at].seen().at));
+    BOOST_TEST((c[at].seen().at == c[c.leader()].status().applied));
+    c.destroy(at);
+    do {
+        c.settle();
+        machine.restart();
+    } while (machine.poll() != 0);
 }
 
 // A cookie may say anything.

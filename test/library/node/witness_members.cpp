@@ -59,9 +59,6 @@ struct changing_cluster : witness_cluster {
         await([&] { return (*this)[id].status().state == quorate::run_state::stopped; });
         return (*this)[id].status().failure;
     }
-    void make_old(std::uint64_t id) {
-        setup = [id](options_type& o) { o.transport.knows_witnesses = o.id.value != id; };
-    }
 };
 
 template <class Command>
@@ -129,17 +126,6 @@ BOOST_AUTO_TEST_CASE(a_bootstrap_ends_if_a_member_answers_in_the_other_role) {
                                                 : "node 3 was started as a witness"));
         BOOST_TEST(!c[3].status().cluster);
     }
-}
-
-BOOST_AUTO_TEST_CASE(a_bootstrap_with_a_witness_ends_at_an_old_server) {
-    changing_cluster c;
-    c.make_old(2);
-    c.join(2);
-    c.join(3);
-    c.try_bootstrap(1, c.first_members());
-    auto const why = c.await_failure(1);
-    BOOST_TEST(why.code == errc::wrong_version);
-    BOOST_TEST(mentions(why.text, "node 2 at node-2 runs a version of quorate that is too old"));
 }
 
 // (rule: role-is-for-life)
@@ -214,30 +200,14 @@ BOOST_AUTO_TEST_CASE(a_change_must_keep_the_rules_of_witnesses_even_with_force) 
     BOOST_TEST(mentions(c.refusal(unaware), "node 4 is a witness; list it as one"));
 }
 
-// (rule: role-is-for-life)
-BOOST_AUTO_TEST_CASE(the_first_witness_needs_every_member_connected_and_new_enough) {
+BOOST_AUTO_TEST_CASE(the_first_witness_is_added_while_a_member_is_down) {
     changing_cluster c{4};
     c.witnesses = {4};
-    c.make_old(2);
     c.start();
     c.join(4);
-    auto w = c.voters({1, 2, 3, 4});
-    w.members[3].store = c[4].status().store;
-    auto forced = w;
-    forced.force = true;
-    BOOST_TEST(mentions(c.refusal(w), "node 2 runs a version of quorate that is too old"));
-    BOOST_TEST(mentions(c.refusal(forced), "node 2 runs a version of quorate that is too old"));
     c.stop(2);
-    BOOST_TEST(mentions(c.refusal(w), "node 2 is not connected"));
-    c.change(forced);
-}
-
-BOOST_AUTO_TEST_CASE(an_old_server_is_not_added_beside_a_witness) {
-    changing_cluster c{4};
-    c.make_old(4);
-    c.start();
-    c.join(4);
-    BOOST_TEST(mentions(c.refusal(c.voters({1, 2, 3, 4})), "node 4 runs a version of quorate"));
+    c.change(c.voters({1, 2, 3, 4}));
+    BOOST_TEST(c.look(1).members[3].witness);
 }
 
 BOOST_AUTO_TEST_CASE(a_member_is_wiped_and_replaced_in_either_role) {

@@ -22,7 +22,7 @@ parcel parcel_of(introduction const& i, std::uint64_t from = 2) {
 }
 std::string head_of(parcel const& p) {
     transports::frame_head head;
-    transports::encode_head(head, p.group, p, 4);
+    transports::encode_head(head, p.group, p);
     std::string hex;
     for (std::byte const b : head.view())
         for (unsigned const shift : {4U, 0U})
@@ -39,18 +39,18 @@ BOOST_AUTO_TEST_CASE(the_bytes_are_those_of_the_documented_format) {
         "010000000000000001000000000000006300000000000000"
         "00000000000000000000000000000000";
     BOOST_TEST(head_of(parcel_of({{7}, introduction::absent{}})) ==
-               "1a5db77c4800000004000b00480000000000000000000000" + hosts + "0700000000000000");
+               "bcc19c724800000006000b00480000000000000000000000" + hosts + "0700000000000000");
     BOOST_TEST(head_of(parcel_of({{7}, introduction::ended{}})) ==
-               "a618c5805100000004000c00510000000000000000000000" + hosts +
+               "dbbfb9ee5100000006000c00510000000000000000000000" + hosts +
                    "0700000000000000080000000000000000");
     BOOST_TEST(head_of(parcel_of(hello_of(replica_identity(2), 7))) ==
-               "7ef828962e01000004000b00480000000000000000000000" + hosts + "0700000000000000");
+               "a0cbb5592e01000006000b00480000000000000000000000" + hosts + "0700000000000000");
     BOOST_TEST(head_of(parcel_of(answer_of(replica_identity(2), 7))) ==
-               "ff4f5c493701000004000c00510000000000000000000000" + hosts +
+               "4c68c1eb3701000006000c00510000000000000000000000" + hosts +
                    "0700000000000000000000000000000000");
     parcel pulse = parcel_of({{7}, introduction::absent{}});
     pulse.message.body = messages::heartbeat{};
-    BOOST_TEST(head_of(pulse) == "b2b6fe4c5800000004000600580000000000000000000000" + hosts +
+    BOOST_TEST(head_of(pulse) == "9cb049c35800000006000600580000000000000000000000" + hosts +
                                      "000000000000000000000000000000000000000000000000");
     BOOST_TEST(!to_introduction(pulse));
 }

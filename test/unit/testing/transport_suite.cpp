@@ -46,7 +46,6 @@ struct flawed {
             if (flaw == "affiliation") p.affiliation->clear();
             if (flaw == "level_most") p.level_most = 0;
             if (flaw == "announced") p.announced.leader_address = {};
-            if (flaw == "knows_witnesses") p.knows_witnesses = false;
             return p;
         }
         void alter(parcel& p) const {
@@ -203,7 +202,7 @@ BOOST_AUTO_TEST_CASE(flaws_in_parcels_are_found) {
 
 BOOST_AUTO_TEST_CASE(flaws_in_identities_are_found) {
     for (auto const* field : {"start", "cluster", "address", "configuration", "first_members",
-                              "affiliation", "level_most", "announced", "knows_witnesses"})
+                              "affiliation", "level_most", "announced"})
         expect_found(field, std::string{"on_peer: must report the peer's `"} + field);
     expect_found("answered_at", "answered_at must be empty");
     expect_found("hides callers", "on_peer: must be called on both sides");

@@ -118,10 +118,10 @@ BOOST_AUTO_TEST_CASE(a_frame_has_the_documented_header) {
         {{{1}, {0x0A, 0x0B}}, {{2}, {0x0C, 0x0D}}, {5}, {3}, messages::heartbeat{{4}, 9, {17}}},
         {},
         {}};
-    std::vector<unsigned char> const documented{0x71, 0x33, 0x7b, 0xaf, 0x58, 0, 0, 0, 3, 0, 6, 0,
+    std::vector<unsigned char> const documented{0xcb, 0xca, 0x22, 0xf2, 0x58, 0, 0, 0, 6, 0, 6, 0,
                                                 0x58, 0,    0,    0,    1,    0, 0, 0, 0, 0, 0, 0};
     frame_head head;
-    encode_head(head, 1, p, 3);
+    encode_head(head, 1, p);
     BOOST_TEST(head.size == 112U);
     BOOST_TEST(same_bytes(head.view().first(24), std::as_bytes(std::span{documented})));
 }
@@ -224,6 +224,26 @@ BOOST_AUTO_TEST_CASE(a_frame_of_another_group_or_version_is_refused) {
     BOOST_TEST((error_of(bytes, {.group = group + 1}) == errc::wrong_group));
     bytes[8] = std::byte{protocol_version + 1};
     BOOST_TEST((error_of(bytes) == errc::frame_corrupt));
+}
+
+// quorate 0.4 puts version 2 on pieces, on cluster_bound, and on its first messages about chunks
+// (rule: old-peers-read-all).
+BOOST_AUTO_TEST_CASE(a_frame_may_have_version_2_or_6) {
+    parcel request;
+    request.message.body = messages::chunk_request{};
+    std::array<frame_head, 3> heads;
+    encode_piece(heads[0], group, 0);
+    encode_cluster_bound(heads[1], group, {1, 2});
+    encode_head(heads[2], group, request);
+    for (auto& head : heads)
+        for (std::uint8_t version = 1; version <= 8; ++version) {
+            head.bytes[8] = std::byte{version};
+            boost::endian::store_little_u32(reinterpret_cast<unsigned char*>(head.bytes.data()),
+                                            codecs::crc32c(0, head.view().subspan(4)));
+            frame_reader reader{{.group = group}};
+            reader.copy_from(head.view());
+            BOOST_TEST(reader.next().has_value() == (version == 2 || version == 6));
+        }
 }
 
 BOOST_AUTO_TEST_CASE(entries_of_a_wrong_index_or_count_and_bytes_beside_nothing_are_no_parcel) {

@@ -223,9 +223,9 @@ BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
     }
     BOOST_TEST(got ==
                "71756f7261746501"
-               "c8600d22f8000000"
+               "7777007cf8000000"
                "01"
-               "0200000006000000"
+               "0600000006000000"
                "0100000000000000"
                "0200000000000000"
                "0100000000000000"
@@ -252,33 +252,16 @@ BOOST_AUTO_TEST_CASE(a_hello_has_the_documented_bytes) {
                "00000000");
 }
 
-// test/data has the same hello as a program of version 3 writes it.
-BOOST_AUTO_TEST_CASE(a_node_of_version_3_is_accepted_and_announces_nothing) {
-    auto const bytes = recorded("hello_of_protocol_3");
-    auto const old = decode_hello(bytes);
-    BOOST_REQUIRE(old.has_value());
-    BOOST_TEST(common_version(old->versions) == 3U);
-    BOOST_TEST((to_peer(old->sender).announced == announced_addresses{}));
-    auto self = documented_hello().sender;
-    self.self = node(2).self;
-    BOOST_TEST(!judge(self, group, *old));
-    auto h = documented_hello();
-    h.versions.most = 3;
-    BOOST_TEST((encode(h) == bytes));
-}
-
-// Version 3 reads its own fields, ignores the rest if the sender knows a later version, and then
-// needs the version ranges to overlap.
-BOOST_AUTO_TEST_CASE(a_node_of_version_3_finds_its_fields_in_a_hello_of_today) {
-    auto const old = recorded("hello_of_protocol_3");
-    auto const now = encode(documented_hello());
-    reader theirs{open_handshake(old).value()};
-    reader ours{open_handshake(now).value()};
-    BOOST_TEST(ours.u8() == theirs.u8());
-    BOOST_TEST(ours.u32() == theirs.u32());
-    BOOST_TEST(ours.u32() > theirs.u32());
-    while (theirs.remaining() != 0) BOOST_REQUIRE(ours.u8() == theirs.u8());
-    BOOST_TEST(ours.ok());
+// (rule: old-peers-read-all)
+BOOST_AUTO_TEST_CASE(a_node_of_release_0_4_is_accepted_with_or_without_a_rule) {
+    auto h = hello_of(node(2), 1);
+    h.versions = {2, 6};
+    for (auto const* const rule : {"", "theirs"}) {
+        h.sender.rule = rule;
+        auto const heard = decode_hello(encode(h)).value_or(hello{});
+        BOOST_TEST((heard.sender == h.sender && common_version(heard.versions) == 6));
+        BOOST_TEST(!judge(node(1), group, heard));
+    }
 }
 
 // (rule: members-announce-their-address)
@@ -288,9 +271,6 @@ BOOST_AUTO_TEST_CASE(a_hello_and_its_answer_carry_the_announced_addresses) {
     BOOST_TEST((to_peer(decode_hello(encode(h)).value().sender).announced == h.sender.announced));
     auto const reply = decode_hello_reply(encode(hello_reply{{}, h})).value();
     BOOST_TEST((to_peer(reply.identity.sender).announced == h.sender.announced));
-    h.versions.most = 4;
-    BOOST_TEST((decode_hello(encode(h)).value().sender.announced ==
-                announced_addresses{"kv2:7379", ":7579"}));
     h.sender.announced = {"\x1b[2J:1", "\n"};
     BOOST_TEST((to_peer(h.sender).announced == announced_addresses{"\\x1b[2J:1", "\\x0a"}));
     h.sender.announced = {.zone = "\n", .leader_address = "\r"};
@@ -326,19 +306,22 @@ BOOST_AUTO_TEST_CASE(an_announced_address_above_its_bound_does_not_decode) {
     BOOST_TEST(!decodes(0, 256));
 }
 
-// test/data has what a node said that knew no snapshots. Neither side may be silent: the connection
-// would be tried again for ever, and nobody would know why.
-BOOST_AUTO_TEST_CASE(a_node_of_the_version_before_hears_why_it_is_refused) {
-    auto const old = decode_hello(recorded("hello_of_protocol_1"));
-    BOOST_REQUIRE(old.has_value());
-    BOOST_TEST(old->versions.most == 1U);
-    auto const why = judge(node(1), old->group, *old);
-    BOOST_TEST((why.code == errc::wrong_version));
-    BOOST_TEST(contains(why.text, "protocol versions 1 to 1 and 2 to 6"), why.text);
+// test/data has what older programs said. Neither side may be silent: the connection would be tried
+// again for ever, and nobody would know why.
+BOOST_AUTO_TEST_CASE(an_older_protocol_is_refused_with_the_upgrade_step_whichever_side_dials) {
+    for (auto const& [file, versions] : {std::pair{"hello_of_protocol_1", "1 to 1 and 6 to 6"},
+                                         std::pair{"hello_of_protocol_3", "2 to 3 and 6 to 6"}}) {
+        auto const old = decode_hello(recorded(file)).value_or(hello{});
+        auto const why = judge(node(1), old.group, old);
+        BOOST_TEST((why.code == errc::wrong_version));
+        BOOST_TEST((contains(why.text, versions) && contains(why.text, "stop all")), why.text);
+    }
+    auto const told = judge_reply(node(1), group, {2}, {{errc::wrong_version, "theirs"}, {}});
+    BOOST_TEST(told.text.starts_with("theirs; stop all servers"), told.text);
 }
 
 // (rule: rules-keep-their-answers)
-BOOST_AUTO_TEST_CASE(a_rule_is_sent_where_version_6_skips_it_and_is_judged_if_it_is_not_older) {
+BOOST_AUTO_TEST_CASE(a_rule_is_sent_as_version_7_and_is_judged_if_it_is_not_older) {
     auto h = hello_of(node(2), 1);
     h.sender.rule = "theirs";
     auto const read = decode_hello(encode(h)).value_or(hello{});
@@ -395,8 +378,6 @@ BOOST_AUTO_TEST_CASE(names_must_be_equal_unless_one_is_missing) {
             BOOST_TEST((judge(self, group, heard).code ==
                         (own + theirs == "ab" ? errc::wrong_cluster : errc::ok)));
         }
-    other.versions.most = 5;
-    BOOST_TEST(!judge(self, group, decode_hello(encode(other)).value()));
 }
 
 BOOST_AUTO_TEST_CASE(the_largest_hello_fits_its_bound) {
@@ -484,7 +465,7 @@ BOOST_AUTO_TEST_CASE(with_a_level_both_know_its_commands_and_agree_on_them) {
 }
 
 // (rule: role-is-for-life)
-BOOST_AUTO_TEST_CASE(a_witness_accepts_any_types_but_no_program_before_version_5) {
+BOOST_AUTO_TEST_CASE(a_witness_accepts_any_types) {
     auto witness = node(1);
     witness.self.store.high = witness_mark;
     witness.fingerprint = 0;
@@ -492,32 +473,9 @@ BOOST_AUTO_TEST_CASE(a_witness_accepts_any_types_but_no_program_before_version_5
     auto server = hello_of(documented_hello().sender, 1);
     server.sender.self = node(2).self;
     BOOST_TEST(!judge(server.sender, group, hello_of(witness, 2)));
-    for (std::uint32_t version = 2; version <= protocol_version; ++version) {
-        server.versions.most = version;
-        auto const heard = decode_hello(encode(server)).value();
-        BOOST_TEST(to_peer(heard.sender).knows_witnesses == (version >= 5));
-        // The server has dialed, or the witness has.
-        for (auto const& why :
-             {judge(witness, group, heard), judge_reply(witness, group, {2}, {{}, heard})}) {
-            BOOST_TEST((why.code == (version < 5 ? errc::wrong_version : errc::ok)));
-            BOOST_TEST(contains(why.text, "too old for witnesses") == (version < 5));
-        }
-    }
+    BOOST_TEST(!judge(witness, group, server));
     server.sender.terms = "distinct_terms";
     BOOST_TEST((judge(witness, group, server).code == errc::wrong_policies));
-}
-
-// (rule: zones-need-their-level)
-BOOST_AUTO_TEST_CASE(a_cluster_with_zones_refuses_programs_before_version_5) {
-    auto self = documented_hello().sender;
-    self.level |= levels::with_zones;
-    auto joiner = hello_of(documented_hello().sender, 1);
-    joiner.sender.self = node(2).self;
-    joiner.sender.configuration = {};
-    BOOST_TEST(!judge(self, group, decode_hello(encode(joiner)).value()));
-    joiner.versions.most = 4;
-    auto const why = judge(self, group, decode_hello(encode(joiner)).value());
-    BOOST_TEST(contains(why.text, "lacks the zones and spares of the release"), why.text);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -231,17 +231,13 @@ BOOST_AUTO_TEST_CASE(a_single_node_ignores_the_group_of_a_parcel) {
     BOOST_TEST(received(next_batch(box)).at(0).group == 1U);
 }
 
-// (rule: old-peers-read-all)
-BOOST_AUTO_TEST_CASE(an_offer_has_its_terms_only_from_version_6_on) {
+BOOST_AUTO_TEST_CASE(an_offer_has_its_terms) {
     parcel offer;
     offer.message.body = messages::snapshot_offer{};
     offer.body = shared_bytes::copy_of(std::vector<std::byte>(16));
-    for (std::uint16_t version = 2; version <= 6; ++version) {
-        outbox box{{}};
-        box.speak(version);
-        BOOST_REQUIRE(box.add(1, offer));
-        BOOST_TEST(received(next_batch(box)).at(0).body.size() == (version == 6 ? 16U : 0U));
-    }
+    outbox box{{}};
+    BOOST_REQUIRE(box.add(1, offer));
+    BOOST_TEST(received(next_batch(box)).at(0).body.size() == 16U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

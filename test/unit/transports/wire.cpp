@@ -94,30 +94,11 @@ BOOST_AUTO_TEST_CASE(bytes_too_few_or_too_many_or_out_of_range_are_no_message) {
     auto const later = decode_message(message_kind(m), bytes_view{out}.first(size));
     BOOST_REQUIRE(later.has_value());
     BOOST_TEST((std::get<messages::forward_reply>(later->body).error == errc::outcome_unknown));
-    BOOST_TEST(!decode_message(message_kind(m), bytes_view{out}.first(error_at + 1), 2));
+    BOOST_TEST(!decode_message(message_kind(m), bytes_view{out}.first(error_at + 1)));
     m.body = messages::vote{{}, 1, true};
     auto const vote_size = encode_message(out, m);
     out[vote_size - 1] = std::byte{2};
     BOOST_TEST(!decode_message(message_kind(m), bytes_view{out}.first(vote_size)));
-}
-
-// A node of protocol version 2 ends the connection at the first byte that it does not know
-// (rule: old-peers-read-all).
-BOOST_AUTO_TEST_CASE(an_old_peer_gets_what_it_knows_and_no_more) {
-    std::array<std::byte, message_size_max> out;
-    auto const size_of = [&](auto body, std::uint16_t version) {
-        return encode_message(out, {{{1}, {}}, {{2}, {}}, {5}, {3}, body}, version);
-    };
-    messages::heartbeat_reply const beat{{4}, 9, {5}, {17}, false, {}, {{17}, 3, 99}};
-    BOOST_TEST(size_of(beat, 2) == 64U + 41U);
-    BOOST_TEST(size_of(beat, 3) == 64U + 61U);
-    BOOST_TEST(size_of(messages::timeout_now{true, {{1}, {2}}}, 2) == 64U + 1U);
-    BOOST_TEST(size_of(messages::forward_reply{1, errc::ok, {7}}, 2) == 64U + 9U);
-    auto const size = size_of(messages::forward_reply{1, errc::level_too_low}, 2);
-    BOOST_TEST((out[size - 1] == static_cast<std::byte>(errc::command_refused)));
-    auto const old = decode_message(12, bytes_view{out}.first(size), 2);
-    BOOST_REQUIRE(old.has_value());
-    BOOST_TEST(!std::get<messages::forward_reply>(old->body).at);
 }
 
 BOOST_AUTO_TEST_CASE(random_bytes_never_do_more_than_fail) {

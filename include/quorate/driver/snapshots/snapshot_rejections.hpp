@@ -20,7 +20,7 @@ namespace quorate::inline v1::driver {
 /// reports (rule: loads-match-the-digest). Pure.
 class snapshot_rejections {
 public:
-    /// It requests a chunk that cannot exist, so earlier releases ignore it.
+    /// On the wire, it is a request for a chunk that cannot exist.
     template <class Raft>
     static parcel report(Raft const& raft, core::fetch_request const& rejected) {
         messages::chunk_request const body{rejected.what, number};

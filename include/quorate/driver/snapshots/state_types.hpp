@@ -40,8 +40,8 @@ inline bool records_state_types(machine_traits const& machine, std::uint32_t lev
     if (rows.size() <= snapshot_head::state_types_max) head.state_types = std::move(rows);
 }
 
-/// Whether the state has each `codecs::field_of_0_3`, as its recorded types then say. A cluster
-/// without them may have members that are older than 0.3 (rule: library-fields-have-no-release).
+/// Whether the state has each `codecs::field_of_0_3`, as its recorded types then say. A snapshot
+/// without them may be older than 0.3 (rule: library-fields-have-no-release).
 inline bool has_fields_of_0_3(snapshot_head const& head) {
     return machines::release_in(head.version) != 1 && !description_of(head).types.empty();
 }

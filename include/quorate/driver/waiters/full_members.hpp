@@ -16,12 +16,11 @@
 
 namespace quorate::inline v1::driver {
 
-/// As a `snapshot_bytes_max`, this says that the sender's state machine is damaged. To earlier
-/// releases it is a size that no database fits.
+/// As a `snapshot_bytes_max`, this says that the sender's state machine is damaged. No database
+/// fits this size.
 inline constexpr std::uint64_t damage_mark = 1;
 
-/// Reports a full disk in a heartbeat reply, in place of its state report. Earlier releases ignore
-/// a report without an index, so this needs no new protocol version.
+/// Reports a full disk in a heartbeat reply, in place of its state report, and without an index.
 /// `snapshot_bytes_max` is the size of the largest snapshot that the sender still accepts.
 inline void report_disk(message& m, disk_level level, std::uint64_t snapshot_bytes_max) {
     if (level < disk_level::full && snapshot_bytes_max == 0) return;

@@ -25,7 +25,7 @@ namespace quorate::inline v1::driver {
 ///
 /// The leader holds back its `timeout_now`, and asks the other members to pause forwarding. Each
 /// confirms once all its forwarded writes are answered. Both messages are a `forward_reply` with
-/// the number 0, which no write has, so older releases ignore them. Safety depends on neither.
+/// the number 0, which no write has. Safety depends on neither.
 class transfer_drain {
 public:
     bool empty(instant now) const { return !held_ && !is_paused(now); }

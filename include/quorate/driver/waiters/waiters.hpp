@@ -101,9 +101,6 @@ public:
         // would take an old state for a young one (rule: age-counts-from-the-question).
         if (!g.reads.empty()) reads().ask_at(now_with_sleep());
         if (options_.leader_wait > duration{}) give_time(g, now_ + options_.leader_wait);
-        // A leader of protocol version 2 does not say the index of a write. Its caller is told when
-        // an index is known that covers it (rule: seen-before-told).
-        if (writes().has_unplaced()) pump.ask_index(writes().place_by(reads().next_token()));
         if (g.has_conditions) {
             pump.want_commits(core::reader_timeouts);
             bound(g.reads);
@@ -230,7 +227,6 @@ public:
     /// The core's answer to the reads of a token. A follower with a full disk may never get the
     /// entries after `last`, so it sends the readers to another node.
     void released(core::read_released r, log_index last) {
-        writes().placed(r, machine_.seen());
         error_code why;
         if (r.error == errc::ok && last < r.index && is_disk_full()) {
             r.error = errc::queue_full;
@@ -297,7 +293,7 @@ public:
             writes().lose_office(raft->self(), network_, unknown);
         }
         writes().lose_leader(unknown);
-        writes().end_waiting(why);
+        writes().fail_queued(why);
         reads().fail_all(why);
         watchers.end_all(why);
     }

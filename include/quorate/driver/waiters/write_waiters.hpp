@@ -55,8 +55,8 @@ public:
 
     /// Whether no write is pending.
     bool empty() const {
-        return !has_proposals() && sent_.empty() && queue_.empty() && unplaced_.empty() &&
-               arrived_.empty() && (!drain_ || drain_->empty(queue_.now()));
+        return !has_proposals() && sent_.empty() && queue_.empty() && arrived_.empty() &&
+               (!drain_ || drain_->empty(queue_.now()));
     }
     transfer_drain& drain() { return drain_.get_or_make(); }
     template <class Raft, class Endpoint>
@@ -267,45 +267,12 @@ public:
         auto write = sent_.take(m.number);
         if (!write) return;
         // Refused means not executed, so this is no second time.
-        if (queue_.may_wait(write, m.error)) queue_.add_refused(std::move(write));
-        else if (m.error == errc::ok && !m.at)
-            unplaced_.push_back(
-                {std::move(write), p.body, 0, queue_.now(), queue_.now() + unplaced_for});
-        else {
-            seen.rise(m.at);
-            // This node has decoded the command, so the leader's program lacks one of its fields
-            // (rule: new-fields-need-their-level).
-            bool const is_early = m.error == errc::command_not_decodable && machine_.has_markers;
-            write.end(budget_, is_early ? errc::level_too_low : m.error, {nullptr, p.body.view()});
-        }
-    }
-    /// Whether there are applied writes of which nobody said where they stand, and it is time to
-    /// ask.
-    bool has_unplaced() const {
-        return std::ranges::any_of(unplaced_, [this](unplaced_write const& w) {
-            return w.token == 0 && w.ask_at <= queue_.now();
-        });
-    }
-    /// The read index of this token will cover them.
-    std::uint64_t place_by(std::uint64_t token) {
-        for (auto& w : unplaced_)
-            if (w.token == 0) w.token = token;
-        return token;
-    }
-    /// The core's answer. If nobody could be asked, that is tried again for a while; then the
-    /// caller is told all the same: the write was applied.
-    void placed(core::read_released const& r, seen_index& seen) {
-        std::erase_if(unplaced_, [&](unplaced_write& w) {
-            if (w.token != r.token) return false;
-            if (r.error != errc::ok && queue_.now() < w.give_up) {
-                w.token = 0;
-                w.ask_at = queue_.now() + std::chrono::milliseconds{100};
-                return false;
-            }
-            seen.rise(r.index);
-            w.write.end(budget_, error_code{}, {nullptr, w.result.view()});
-            return true;
-        });
+        if (queue_.may_wait(write, m.error)) return queue_.add_refused(std::move(write));
+        seen.rise(m.at);
+        // This node has decoded the command, so the leader's program lacks one of its fields
+        // (rule: new-fields-need-their-level).
+        bool const is_early = m.error == errc::command_not_decodable && machine_.has_markers;
+        write.end(budget_, is_early ? errc::level_too_low : m.error, {nullptr, p.body.view()});
     }
 
     /// The connection with the leader broke, or it does not lead any more.
@@ -320,8 +287,6 @@ public:
     instant deadline() const {
         auto first = std::min(sent_.deadline(), queue_.deadline());
         if (drain_) first = std::min(first, drain_->deadline());
-        for (auto const& w : unplaced_)
-            if (w.token == 0) first = std::min(first, w.ask_at);
         return first;
     }
 
@@ -354,11 +319,6 @@ public:
         own.writes = std::move(all.writes);
         own.commands = std::move(all.commands);
     }
-    void end_waiting(error_code const& why) {
-        for (auto& w : std::exchange(unplaced_, {}))
-            w.write.end(budget_, error_code{}, {nullptr, w.result.view()});
-        fail_queued(why);
-    }
     /// Fails the writes that wait for a leader.
     void fail_queued(error_code const& why) {
         for (auto& write : queue_.take_all()) write.end(budget_, why);
@@ -382,15 +342,6 @@ private:
         forward_origin origin;
         shared_bytes command;
     };
-
-    struct unplaced_write {
-        kept_write write;
-        shared_bytes result;
-        std::uint64_t token = 0;  ///< of the question for a read index
-        instant ask_at;
-        instant give_up;
-    };
-    static constexpr duration unplaced_for = std::chrono::seconds{2};
 
     static bytes_view command_of(gathered const& own, submitted_write const& w) {
         return own.commands.view().subspan(w.offset, w.write.bytes);
@@ -445,12 +396,11 @@ private:
     leader_queue<kept_write> queue_;
     forward_notes& notes_;
     core::on_demand<transfer_drain> drain_;  ///< none until some leader drains a transfer
-    std::vector<unplaced_write> unplaced_;
-    std::vector<arrival> arrived_;      ///< forwarded to this leader, not appended yet
-    due_handlers applied_;              ///< of the last turn, for callers here
-    std::vector<parcel> results_;       ///< of the last turn, for followers
-    std::vector<bytes_view> commands_;  ///< scratch
-    writer reply_;                      ///< scratch
+    std::vector<arrival> arrived_;           ///< forwarded to this leader, not appended yet
+    due_handlers applied_;                   ///< of the last turn, for callers here
+    std::vector<parcel> results_;            ///< of the last turn, for followers
+    std::vector<bytes_view> commands_;       ///< scratch
+    writer reply_;                           ///< scratch
 };
 
 }  // namespace quorate::inline v1::driver

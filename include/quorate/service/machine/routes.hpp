@@ -129,7 +129,7 @@ inline failure read_query_string(std::string_view text, request_parameters& out)
     return {};
 }
 
-/// Reads `Prefer: wait=SECONDS` (RFC 7240). Unlike a parameter, it is ignored by older servers.
+/// Reads `Prefer: wait=SECONDS` (RFC 7240).
 inline failure read_wait(http_head const& head, request_parameters& out) {
     for (auto const& [field, preferences] : head.fields) {
         if (!same_word(field, "Prefer")) continue;

@@ -176,10 +176,6 @@ BOOST_AUTO_TEST_CASE(eight_transfers_queue_for_less_than_a_second) {
     BOOST_TEST(use.peak_bytes < shared_path{}.bytes_per_second);
 }
 
-BOOST_AUTO_TEST_CASE(an_older_sender_is_asked_for_four_chunks) {
-    BOOST_TEST(transfer_over({.latency_max = {}}).peak_bytes == 1U << 20U);
-}
-
 BOOST_AUTO_TEST_CASE(each_stall_halves_the_largest_window) {
     chunk_window w{0, 10'000, 4, 256U << 10U};
     w.again();  // it has only waited for its turn
