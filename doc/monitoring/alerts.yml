@@ -192,12 +192,10 @@ groups:
       # that for [a loaded state](repair.md#a-loaded-state-has-another-digest). The alert lasts
       # until the node that found the difference restarts.
       - alert: QuorateStatesDiffer
-        # A host's number is a gauge, because it falls when a replica leaves. The last line is for
-        # servers before 0.4.
+        # A host's number is a gauge, because it falls when a replica leaves.
         expr: >
           quorate_snapshot_differences_total > 0
           or quorate_host_state_differences > min_over_time(quorate_host_state_differences[1h])
-          or (increase(quorate_states_differ_total[1h]) > 0 unless quorate_results_differ)
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} found members with different states; see its log"

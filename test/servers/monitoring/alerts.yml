@@ -143,7 +143,6 @@ tests:
       - {series: 'quorate_repairs{job="quorate", instance="l"}', values: '1x30'}
       - {series: 'quorate_damaged{instance="l"}', values: '1x30'}
       - {series: 'quorate_exposed{job="quorate", instance="l"}', values: '1x30'}
-      - {series: 'quorate_states_differ_total{job="quorate", instance="l"}', values: '0x9 1x20'}
       - {series: 'quorate_snapshot_differences_total{instance="m"}', values: '1x30'}
       - {series: 'quorate_states_differ_total{instance="n"}', values: '0x9 1x20'}
       - {series: 'quorate_results_differ{instance="n"}', values: '0x9 1x20'}
@@ -270,9 +269,6 @@ tests:
       - eval_time: 29m
         alertname: QuorateStatesDiffer
         exp_alerts:
-          - exp_labels: {job: quorate, instance: l, severity: page}
-            exp_annotations:
-              summary: "l found members with different states; see its log"
           - exp_labels: {instance: u, severity: page}
             exp_annotations:
               summary: "u found members with different states; see its log"
