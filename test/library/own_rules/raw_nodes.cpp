@@ -5,8 +5,11 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
+#include <fstream>
+#include <iterator>
 #include <library/raw/rig.hpp>
 #include <map>
+#include <quorate/codec.hpp>
 #include <quorate/raw_node.hpp>
 #include <string>
 #include <support/three_seats.hpp>
@@ -137,6 +140,17 @@ BOOST_FIXTURE_TEST_CASE(an_edited_node_with_an_empty_disk_never_becomes_a_member
     write("b");
     BOOST_TEST(states[first] == "ab");
     BOOST_TEST(states[other] != "ab");
+}
+
+// The file is `encode_value(disks)` from that release, after `bootstrap<original>()` and a "b".
+BOOST_FIXTURE_TEST_CASE(the_records_of_fb26f50a_open_and_still_refuse_an_edit, cluster) {
+    std::ifstream file{QUORATE_TEST_DIR "/data/released/fb26f50a/raw_own_type", std::ios::binary};
+    std::string const bytes{std::istreambuf_iterator<char>{file}, {}};
+    disks = quorate::decode_value<decltype(disks)>(view(bytes)).value_or(disks);
+    BOOST_TEST((start<edited>(2).error().code == errc::wrong_quorum));
+    for (std::uint64_t const id : {1U, 2U, 3U}) BOOST_REQUIRE(!start<original>(id).error());
+    write("c");
+    for (std::uint64_t const id : {1U, 2U, 3U}) BOOST_TEST(states[id] == "abc");
 }
 
 BOOST_FIXTURE_TEST_CASE(old_data_gains_a_record_that_an_earlier_release_reads, cluster) {
