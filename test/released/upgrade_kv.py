@@ -123,7 +123,7 @@ def kv(old: pathlib.Path, new: pathlib.Path) -> None:
         writer.launch([client, "write", *flags, "--rate", 500, "--window", 8])
         upgrade.run(old, new)
         writer.stop()
-        print(" ", run(client, "verify", *flags), end="")
+        print(" ", run(client, "verify", *flags).splitlines()[-1], flush=True)
         check_logs(cluster)
         for server in cluster:
             for line in server.log.read_text().splitlines():
