@@ -117,6 +117,7 @@ public:
     /// Returns a successor of the group, and starts to search for it, if no reachable host has the
     /// group itself (rule: clients-follow-only-successors). For a client without a current server.
     cluster_id take_successor(link_pool& pool, instant now) {
+        if (!pool.follows_restores()) return {};
         auto const found = std::ranges::find_if(
             contacts_, [&](contact const& c) { return c.successor && pool.find(c.link); });
         if (found == contacts_.end() || !find_witness(pool) || !pool.has_tried_all(now)) return {};

@@ -51,8 +51,10 @@ public:
           token_{o.token},
           silence_{o.silence.value},
           connect_timeout_{o.connect_timeout.value},
-          reads_nearby_{o.read_nearby} {}
+          reads_nearby_{o.read_nearby},
+          follows_restores_{o.follows_restores} {}
 
+    bool follows_restores() const { return follows_restores_; }
     bool reads_nearby() const { return reads_nearby_; }
     bool is_shared() const { return is_shared_; }
     void share() { is_shared_ = true; }
@@ -161,10 +163,10 @@ public:
     }
 
     /// Why no server will accept this client, if that has become clear while it was searching for
-    /// one. It is returned once. A search that has found only a successor of the cluster goes on
-    /// there instead.
+    /// one. It is returned once. With `follows_restores`, a search that has found only a successor
+    /// of the cluster goes on there instead.
     failure take_refusal(bool is_searching) {
-        if (is_searching) servers_.follow_successor();
+        if (is_searching && follows_restores_) servers_.follow_successor();
         auto why = is_searching ? servers_.refusal() : failure{};
         if (why || !is_searching) servers_.begin_round();
         return why;
@@ -209,6 +211,7 @@ private:
     duration silence_;
     duration connect_timeout_;
     bool reads_nearby_;
+    bool follows_restores_;
     bool is_shared_ = false;
     bool has_changed_ = false;
 

@@ -73,6 +73,10 @@ struct client_options {
     /// Watches, and reads with `within` or `at_least`, go to the ready member with the shortest
     /// round trip instead of the leader. The client then keeps a connection to each member.
     bool read_nearby = false;
+    /// The client moves to a restored or recovered copy of its cluster, once it finds that copy and
+    /// not the cluster itself. It cannot tell a test copy from a real restore, so set this only if
+    /// no test copy can be at its addresses. Otherwise it uses no other cluster than its first.
+    bool follows_restores = false;
 };
 
 }  // namespace quorate::inline v1

@@ -80,7 +80,8 @@ public:
             return {
                 errc::wrong_cluster,
                 "the server belongs to another cluster than the first one that answered: correct "
-                "the addresses, or after a restore make a new client"};
+                "the addresses, or after a restore make a new client; see also the option "
+                "follows_restores"};
         if (check == server_check::other_node)
             return {errc::wrong_identity,
                     codecs::concat({"the server at this address is node ", view.node.value,

@@ -405,8 +405,19 @@ BOOST_AUTO_TEST_CASE(a_group_that_was_created_again_is_another_cluster) {
 }
 
 // (rule: clients-follow-only-successors)
-BOOST_AUTO_TEST_CASE(a_restored_group_is_followed_although_its_old_hosts_are_gone) {
+BOOST_AUTO_TEST_CASE(by_default_a_restored_group_is_not_used) {
     fleet f;
+    auto const h = f.add(1, {2, 3}, 2);
+    f.end_of(f.write(h, "first"), 1s);
+    f.down = {2, 3};
+    f.groups[1] = {.hosts = {4}, .leader = 4, .restores = 1};
+    f.settle();
+    BOOST_TEST((f.end_of(f.call(h, call_kind::read, "q"), 30s) == errc::wrong_cluster));
+    BOOST_TEST(f.groups[1].executed.empty());
+}
+
+BOOST_AUTO_TEST_CASE(a_restored_group_is_followed_although_its_old_hosts_are_gone) {
+    fleet f{{.servers = {"h1:1"}, .follows_restores = true}};
     auto const h = f.add(1, {2, 3}, 2);
     f.end_of(f.write(h, "first"), 1s);
     f.groups[1].holds = true;

@@ -549,9 +549,27 @@ BOOST_AUTO_TEST_CASE(at_a_foreign_cluster_the_calls_fail_with_wrong_cluster) {
 }
 
 // (rule: clients-follow-only-successors)
+BOOST_AUTO_TEST_CASE(by_default_it_never_uses_a_restored_copy) {
+    rig r{{.servers = {"a:1", "b:1"}}};
+    r.end_of(r.read());
+    r.a.is = r.c.is = mode::dead;
+    r.b.cluster = quorate::membership::successor_of(our_cluster, {1U << 20U, 8});
+    r.cut();
+    auto const write = r.write("w");
+    r.pass(10s);
+    BOOST_TEST(r.is_pending(write));
+    r.a.is = mode::answers;
+    BOOST_TEST(!r.end_of(write, 5s));
+
+    r.a.cluster = r.b.cluster;
+    r.cut();
+    BOOST_TEST((r.end_of(r.write("late"), 5s) == errc::wrong_cluster));
+    BOOST_TEST((r.a.seen == lines{"q", "w"} && r.b.seen.empty()));
+}
+
 BOOST_AUTO_TEST_CASE(after_a_restore_it_goes_on_and_repeats_no_write) {
     auto const restored = quorate::membership::successor_of(our_cluster, {1U << 20U, 8});
-    rig r{{.servers = {"a:1", "b:1", "c:1"}, .writes_in_flight = 1}};
+    rig r{{.servers = {"a:1", "b:1", "c:1"}, .writes_in_flight = 1, .follows_restores = true}};
     r.index = 100;
     r.end_of(r.write("first"));
     r.a.is = mode::holds;
@@ -578,7 +596,7 @@ BOOST_AUTO_TEST_CASE(after_a_restore_it_goes_on_and_repeats_no_write) {
 }
 
 BOOST_AUTO_TEST_CASE(it_avoids_a_restored_copy_beside_its_cluster_or_at_a_learned_address) {
-    rig r{{.servers = {"a:1", "b:1"}}};
+    rig r{{.servers = {"a:1", "b:1"}, .follows_restores = true}};
     r.end_of(r.read());
     r.a.cluster = r.c.cluster = quorate::membership::successor_of(our_cluster, {1U << 20U, 8});
     r.b.is_ready = false;
@@ -594,7 +612,7 @@ BOOST_AUTO_TEST_CASE(it_avoids_a_restored_copy_beside_its_cluster_or_at_a_learne
 }
 
 BOOST_AUTO_TEST_CASE(it_follows_a_restored_copy_only_when_every_address_has_failed) {
-    rig r{{.servers = {"a:1", "b:1"}}};
+    rig r{{.servers = {"a:1", "b:1"}, .follows_restores = true}};
     r.end_of(r.read());
     r.a.cluster = quorate::membership::successor_of(our_cluster, {1U << 20U, 8});
     r.b.is = mode::hung;
