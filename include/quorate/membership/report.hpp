@@ -30,6 +30,7 @@ struct wanted_member {
     bool witness = false;
     /// At most 63 ASCII letters, digits, '.', '-' and '_'; an empty string removes the zone.
     /// Without a value, a member keeps its zone, and a new one gets the zone that it announces.
+    /// doc/membership.md says which zone a member gets with a new store or address.
     /// Zones and spares need `levels::with_zones`, or the change fails with level_too_low.
     std::optional<std::string> zone{};
     /// Whether the autopilot may give it a voter's place; a voter cannot be a spare. Without a
@@ -167,8 +168,9 @@ struct membership_report {
     wanted_membership<Quorum> wanted() const {
         wanted_membership<Quorum> w{{}, configuration.current.quorum, at};
         for (auto const& m : configuration.current.members)
-            w.members.push_back(
-                {m.who.id, m.address, m.who.store, m.priority, is_witness(m.who.store)});
+            w.members.push_back({m.who.id, m.address, m.who.store, m.priority,
+                                 is_witness(m.who.store),
+                                 configuration.current.placement_of(m.who.id).zone});
         return w;
     }
 };

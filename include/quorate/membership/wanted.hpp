@@ -12,9 +12,11 @@
 #include <quorate/membership/plan.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/quorums/id_list.hpp>
+#include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -65,6 +67,26 @@ template <class Quorum, class StoreOf>
     }
     e.autopilot_paused = w.autopilot_paused.value_or(now.current.autopilot_paused);
     return e;
+}
+
+/// Gives a member that the leader has asked, because it is new or has a new store or address, the
+/// zone that it announces, unless the caller has chosen another zone than the stored one. Fails if
+/// the caller counts on a voter's stored zone, because the quorum system may have been made for it.
+template <class Quorum>
+[[gnu::cold]] failure take_announced_zone(wanted_member& m, std::string const& announced,
+                                          electorate<Quorum> const& now) {
+    auto const* const known = now.find(m.id);
+    auto const stored = now.placement_of(m.id).zone;
+    if (announced.empty() || (m.zone && (!known || *m.zone != stored))) return {};
+    if (!std::is_same_v<Quorum, majority> && m.zone && !stored.empty() && stored != announced &&
+        now.is_voter(known->who))
+        return {errc::configuration_invalid,
+                codecs::concat({"membership change: node ", m.id.value, " announces zone ",
+                                announced, ", but the change counts it in zone ", stored,
+                                "; start it there, or accept the new zone with `quoratectl "
+                                "replace`, or in its wanted_member"})};
+    m.zone = announced;
+    return {};
 }
 
 /// Fails if a store in `named`, the result of `name_stores`, has another role than is wanted

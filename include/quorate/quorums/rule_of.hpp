@@ -50,6 +50,7 @@ enum class rule_fault : std::uint8_t {
     unsafe,           ///< see `rule_error::laws`
     idle_voter,       ///< no answer depends on `rule_error::node`
     too_many_gates,   ///< no `threshold_tree` was found that can hold the rule
+    unset_zone,       ///< the rule asks about zones, and that of `rule_error::node` is `nullopt`
 };
 
 /// The result of `make_rule`. It converts to true if there is an error, and refers to nothing.
@@ -87,6 +88,9 @@ struct rule_error {
             case rule_fault::too_many_gates:
                 return "the rule needs more than 96 thresholds; use weighted, "
                        "threshold_tree::of(text) or a type of your own";
+            case rule_fault::unset_zone:
+                return "the rule asks about zones, but the zone of node " + id +
+                       " is not set; set it, or set an empty string if the node has none";
         }
         return {};
     }
@@ -120,6 +124,7 @@ inline void a_constexpr_rule_has_at_most_9_voters_so_declare_it_const_instead() 
 inline void a_rule_has_at_most_16_voters_so_use_a_built_in_type_or_your_own() {}
 inline void the_rule_asks_about_a_node_that_is_not_among_its_voters() {}
 inline void the_rule_asks_about_a_zone_that_has_no_voter() {}
+inline void the_rule_asks_about_zones_so_set_the_zone_of_each_voter() {}
 inline void a_voter_never_matters_to_the_rule_so_make_it_a_learner() {}
 inline void the_rule_needs_more_than_96_thresholds_so_use_weighted_or_your_own_type() {}
 
@@ -133,6 +138,8 @@ constexpr void name_fault(rule_error const& error) {
         case rule_fault::unknown_voter:
             return the_rule_asks_about_a_node_that_is_not_among_its_voters();
         case rule_fault::unknown_zone: return the_rule_asks_about_a_zone_that_has_no_voter();
+        case rule_fault::unset_zone:
+            return the_rule_asks_about_zones_so_set_the_zone_of_each_voter();
         case rule_fault::unsafe: return name_broken_law(error.laws);
         case rule_fault::idle_voter:
             return a_voter_never_matters_to_the_rule_so_make_it_a_learner();
@@ -206,6 +213,13 @@ constexpr std::string_view zone_of(Member const& member) {
     else return {};
 }
 
+/// Whether an element of a list of members leaves its zone open, as a `wanted_member` can.
+template <class Member>
+constexpr bool has_unset_zone(Member const& member) {
+    if constexpr (requires { member.zone.has_value(); }) return !member.zone.has_value();
+    else return false;
+}
+
 /// Whether an element of a list of members is marked as a spare.
 template <class Member>
 constexpr bool is_spare(Member const& member) {
@@ -239,7 +253,8 @@ namespace quorate::inline v1 {
 /// expression. `Terms` is the term policy of the nodes.
 ///
 /// Throws `std::invalid_argument` if the rule is unsafe, asks about an unknown voter or zone,
-/// ignores a voter, or exceeds a limit. For an unsafe rule, the message has the sets that show it.
+/// ignores a voter, or exceeds a limit. It also throws if the rule asks about zones while a voter's
+/// zone is `nullopt`. For an unsafe rule, the message has the sets that show it.
 /// A constant expression does not compile instead, and the compiler's message names the reason.
 /// Constants also have to stay within the compiler's limit on steps. A rule that is too irregular
 /// for that gets a named error, but a very slow function may reach the limit itself. In both cases,
@@ -252,12 +267,18 @@ constexpr threshold_tree rule_of(Members const& members, Commits commits, Elects
                   "rule_of: this range makes temporary members; copy them into a vector first");
     rule_voter voters[quorums::rule_voters_max + 1];  // one more shows that there are too many
     std::size_t count = 0;
-    for (auto const& member : members)
-        if (!quorums::is_spare(member) && count <= quorums::rule_voters_max)
-            voters[count++] = {quorums::to_node_id(member), quorums::zone_of(member)};
+    node_id without_zone;
+    for (auto const& member : members) {
+        if (quorums::is_spare(member) || count > quorums::rule_voters_max) continue;
+        voters[count++] = {quorums::to_node_id(member), quorums::zone_of(member)};
+        if (quorums::has_unset_zone(member)) without_zone = quorums::to_node_id(member);
+    }
     threshold_tree tree;
-    if (auto const error = quorums::make_rule({voters, count}, commits, elects,
-                                              Terms::elections_must_meet, tree)) {
+    auto error =
+        quorums::make_rule({voters, count}, commits, elects, Terms::elections_must_meet, tree);
+    // The cluster would store another zone for that voter than the rule has counted on.
+    if (error.uses_zones && without_zone) error = {quorums::rule_fault::unset_zone, without_zone};
+    if (error) {
         if (std::is_constant_evaluated()) quorums::name_fault(error);
         quorums::refuse(std::invalid_argument{"quorate: " + error.text()});
     }

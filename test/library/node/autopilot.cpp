@@ -445,6 +445,7 @@ BOOST_FIXTURE_TEST_CASE(zones_need_no_autopilot_and_machines_do_not_see_their_le
     BOOST_TEST(!status(1).autopilot);
     BOOST_TEST(((*this)[3].announce_zone("no spaces").code == errc::option_invalid));
     auto wanted = look().wanted();
+    BOOST_TEST((wanted.members[1].zone == "b" && wanted.members[2].zone == ""));
     wanted.members[2].zone = "no spaces";
     BOOST_TEST(change(wanted) == errc::configuration_invalid);
 

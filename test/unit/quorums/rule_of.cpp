@@ -115,6 +115,13 @@ BOOST_AUTO_TEST_CASE(members_come_in_any_form_and_order) {
     wanted[0].spare = false;
     wanted[1].spare = true;
     wanted[3].zone = "east";
+    wanted[0].zone = "";
+    BOOST_CHECK_EXCEPTION(
+        rule_of(wanted, east_and_another), std::invalid_argument, [](auto const& e) {
+            return std::string{e.what()}.find("the zone of node 2 is not set") != std::string::npos;
+        });
+    BOOST_TEST(rule_of(wanted, [](votes v) { return v.count() >= 2; }).members().size() == 3U);
+    wanted[2].zone = "";
     BOOST_TEST((rule_of(wanted, east_and_another) == expected));
 }
 

@@ -49,7 +49,10 @@ public:
           hints_{std::move(hints)},
           program_{std::move(program)},
           wanted_{now.wanted()},
-          is_adjustable_{follower_.applies() || (!sole_voter() && is_majority(wanted_.quorum))} {}
+          is_adjustable_{follower_.applies() || (!sole_voter() && is_majority(wanted_.quorum))} {
+        // Here a zone is set only if the request changes it, so a new store gets its own.
+        for (wanted_member& m : wanted_.members) m.zone.reset();
+    }
     membership_edit(membership_edit const&) = delete;
     membership_edit& operator=(membership_edit const&) = delete;
 
