@@ -49,6 +49,8 @@ inline std::optional<change> readmit(situation const& s, autopilot_options const
         codecs::concat({"readmit ", name_of(*found), ", which has answered with another disk for ",
                         time_text(found->since)}));
     c.member(found->id).store = found->other_store;
+    // Only the change itself learns the zone of a server that has no autopilot.
+    if (counts_on_zone(s, *found)) c.member(found->id).zone = found->zone;
     c.relies_on = {found->id};
     return c;
 }

@@ -156,6 +156,8 @@ private:
         s.priority = m.what.priority;
         s.leads = who.id == seen.status.id;
         s.other_store = other;
+        for (driver::applicant const& a : seen.tick.applicants)
+            if (a.who == member_id{who.id, other}) s.other_zone = a.zone;
         if (membership::is_valid_zone(m.announced_zone)) s.announced_zone = m.announced_zone;
         s.lacks_autopilot = m.lacks_autopilot;
         s.is_damaged = m.is_damaged && health == server_health::cannot_store;

@@ -48,6 +48,11 @@ inline std::string why_not_readmitted(situation const& s, server const& member) 
         return codecs::concat({"it came back as a ", member.witness ? "server" : "witness",
                                "; restart it in its old role with an empty directory, or run "
                                "`quoratectl replace`"});
+    if (counts_on_zone(s, member) && !member.other_zone.empty() && member.other_zone != member.zone)
+        return codecs::concat(
+            {"it came back in zone ", member.other_zone,
+             ", but the program's rule counts it in zone ", member.zone,
+             "; restart it there, or accept the new zone with `quoratectl replace`"});
     slot_set others;
     for (std::size_t slot = 0; slot < s.quorum.seats.size(); ++slot)
         if (s.quorum.seats[slot] != member.id) others.insert(slot);

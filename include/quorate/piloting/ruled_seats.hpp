@@ -21,6 +21,11 @@
 /// How the autopilot keeps a cluster on its program's rule while voters and zones change.
 namespace quorate::inline v1::piloting {
 
+/// Whether the quorum system was made by the program's rule for this member's stored zone.
+inline bool counts_on_zone(situation const& s, server const& member) {
+    return s.rule && member.role == server_role::voter && !member.zone.empty();
+}
+
 struct ruled_seating {
     std::string encoded;  ///< the rule's value
     /// It decides like the present system with the new servers in its seats.

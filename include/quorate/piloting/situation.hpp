@@ -52,6 +52,7 @@ struct server : autopilot_server {
     bool is_damaged = false;               ///< it answers, and its state machine reports damage
     bool is_full = false;                  ///< it answers, and its disk is full
     std::vector<node_id> missing_links{};  ///< see `member_report`
+    std::string other_zone{};  ///< that `other_store` announces, if it asks to be admitted
 
     bool lacks_link_to(server const& other) const {
         return std::ranges::count(missing_links, other.id) != 0;

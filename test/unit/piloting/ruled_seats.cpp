@@ -66,4 +66,22 @@ BOOST_AUTO_TEST_CASE(a_voter_that_moves_to_another_zone_leaves_the_system_to_the
     BOOST_TEST(next_system(ruled(2, three, {voter(1, "a"), voter(2, "b"), moved})) == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_voter_is_readmitted_only_in_the_zone_in_which_the_rule_counts_it) {
+    auto back = dead(voter(3, "c"));
+    back.health = quorate::server_health::new_disk;
+    back.other_store = {9, 9};
+    auto const with = [&](char const* zone) {
+        back.other_zone = zone;
+        return ruled(2, three, {voter(1, "a"), voter(2, "b"), back});
+    };
+    for (auto const* const zone : {"c", ""})
+        BOOST_TEST((decide(with(zone), {}).value().member({3}).zone == "c"));
+    auto moved = with("a");
+    BOOST_TEST(!decide(moved, {}));
+    BOOST_TEST(contains(quorate::piloting::prospects_of(moved, {}).at(0).obstacle,
+                        "it came back in zone a, but the program's rule counts it in zone c"));
+    moved.rule = {};
+    BOOST_TEST(!decide(moved, {}).value().member({3}).zone);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
