@@ -89,7 +89,7 @@ inline std::optional<change> move_seats(situation const& s, autopilot_options co
         c.system = std::move(ruled->encoded);
     c.lent_votes = lent_votes_after(now, best);
     auto const zones_in = [&](seating const& all) {
-        return zone_copies(s.quorum, all, all, 2).while_protected;
+        return zone_copies(quorum_with(s, all), all, all, 2).while_protected;
     };
     if (zones_in(best) < zones_in(now))
         c.reason += "; until the vote returns, a write can be in only one zone";

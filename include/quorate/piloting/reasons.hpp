@@ -113,7 +113,7 @@ inline prospect find_successor(situation const& s, server const& voter, seating&
     auto const weakens = [&, now = seats] {
         auto const most = failures_counted(now.size());
         return !s.quorum.is_majority() &&
-               zone_copies(s.quorum, now, seats, most)
+               zone_copies(quorum_with(s, seats), now, seats, most)
                    .is_weaker_than(zone_copies(s.quorum, now, now, most));
     };
     auto& seat = *std::ranges::find(seats, &voter);

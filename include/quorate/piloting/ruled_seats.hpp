@@ -28,6 +28,7 @@ inline bool counts_on_zone(situation const& s, server const& member) {
 
 struct ruled_seating {
     std::string encoded;  ///< the rule's value
+    any_quorum quorum;    ///< the same, with the slots of the seating; it only answers for sets
     /// It decides like the present system with the new servers in its seats.
     bool is_renaming = true;
 };
@@ -41,26 +42,37 @@ inline std::optional<ruled_seating> ruled_seating_of(situation const& s, seating
         voters.push_back({v->id, v->address, v->priority, v->witness, false, v->zone});
     auto value = s.rule(voters);
     if (!value) return std::nullopt;
-    auto const& next = value->quorum;
+    std::vector<node_id> ids;
     std::vector<std::size_t> slots;
-    for (server const* const v : all)
+    auto const& ruled_ids = value->quorum.seats;
+    for (server const* const v : all) {
+        ids.push_back(v->id);
         slots.push_back(
-            static_cast<std::size_t>(std::ranges::find(next.seats, v->id) - next.seats.begin()));
-    auto const in_next = [&](slot_set seats) {
+            static_cast<std::size_t>(std::ranges::find(ruled_ids, v->id) - ruled_ids.begin()));
+    }
+    auto decides = [slots, q = std::move(value->quorum)](question which, slot_set seats) {
         slot_set mapped;
-        for (std::size_t slot = 0; slot < all.size(); ++slot)
+        for (std::size_t slot = 0; slot < slots.size(); ++slot)
             if (seats.contains(slot)) mapped.insert(slots[slot]);
-        return mapped;
+        return q.answer(which, mapped);
     };
-    auto const working = in_next(seats_where(all, [](server const& v) { return !v.is_failing(); }));
+    ruled_seating ruled{std::move(value->encoded), {std::move(ids), std::move(decides), {}, {}}};
+    auto const& next = ruled.quorum;
+    auto const working = seats_where(all, [](server const& v) { return !v.is_failing(); });
     if (!next.commits(working) || !next.elects(working)) return std::nullopt;
-    ruled_seating ruled{std::move(value->encoded)};
     for (std::uint64_t bits = 0; ruled.is_renaming && bits >> all.size() == 0; ++bits) {
         slot_set const seats{bits};
-        ruled.is_renaming = s.quorum.commits(seats) == next.commits(in_next(seats)) &&
-                            s.quorum.elects(seats) == next.elects(in_next(seats));
+        ruled.is_renaming = s.quorum.commits(seats) == next.commits(seats) &&
+                            s.quorum.elects(seats) == next.elects(seats);
     }
     return ruled;
+}
+
+/// The system that would decide with these servers in the seats.
+inline any_quorum quorum_with(situation const& s, seating const& all) {
+    auto ruled = s.rule ? ruled_seating_of(s, all) : std::nullopt;
+    if (ruled) return std::move(ruled->quorum);
+    return s.quorum;
 }
 
 }  // namespace quorate::inline v1::piloting

@@ -197,22 +197,26 @@ private:
         bool const only_returns =
             s[dead_replaced] == 0 && s[votes_returned] == -s[working_voters_kept];
         if ((loses_zone && !only_returns) || s <= best_score_) return;
-        if (no_zone_ != 0 && !score_copies(s)) return;
-        if (situation_.rule && !keeps_rule(s)) return;
+        auto const ruled = situation_.rule ? allowed_by_rule(s) : std::nullopt;
+        if (situation_.rule && !ruled) return;
+        if (no_zone_ != 0 && !score_copies(s, ruled ? ruled->quorum : quorum_)) return;
         best_ = tried_;
         best_score_ = s;
     }
     /// The score is that of the present system. So if the rule gives another one, only dead voters
     /// and lent votes justify the move, and no later search undoes it.
-    bool keeps_rule(score const& s) {
+    std::optional<ruled_seating> allowed_by_rule(score const& s) {
         work_ += std::size_t{1} << std::min(now_.size(), any_quorum::few_seats);
-        auto const ruled = ruled_seating_of(situation_, tried_);
-        return ruled && (ruled->is_renaming || -s[working_voters_kept] <= s[votes_returned]);
+        auto ruled = ruled_seating_of(situation_, tried_);
+        if (ruled && !ruled->is_renaming && s[votes_returned] < -s[working_voters_kept])
+            ruled.reset();
+        return ruled;
     }
     /// Sets `copies_kept`, and returns whether the seating is allowed and still the best one.
-    bool score_copies(score& s) {
+    /// `next` is the system that would decide.
+    bool score_copies(score& s, any_quorum const& next) {
         auto const most = std::min(copies_now_.while_protected + 1, failures_counted(now_.size()));
-        auto const copies = zone_copies(quorum_, now_, tried_, most);
+        auto const copies = zone_copies(next, now_, tried_, most);
         work_ += cost_of(now_.size());
         // A vote that returns may cost a zone only if writes then reach more zones again.
         if (s[zones_survived] < std::popcount(zones_now_) && !copies_now_.is_weaker_than(copies))

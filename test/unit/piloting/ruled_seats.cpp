@@ -52,6 +52,16 @@ BOOST_AUTO_TEST_CASE(a_spare_in_another_zone_gets_a_vote_by_the_rule) {
                         "the program's rule allows no spare"));
 }
 
+BOOST_AUTO_TEST_CASE(the_zones_of_a_write_are_counted_by_the_value_of_the_rule) {
+    auto const s = ruled(2, "all of (3 of (1, 2, 3, 4, 5), 1 of (4, 5))",
+                         {dead(voter(1, "east")), voter(2, "east"), voter(3, "east"),
+                          voter(4, "west"), voter(5, "west"), spare(6, "west")});
+    auto const c = decide(s, {}).value();
+    BOOST_TEST(contains(c.system, "1 of (2, 3)"), c.system);
+    BOOST_TEST(!contains(c.reason, "only one zone"), c.reason);
+    BOOST_TEST(quorate::piloting::prospects_of(s, {}).at(0).successor == s.member({6}));
+}
+
 BOOST_AUTO_TEST_CASE(a_lent_vote_returns_by_the_rule) {
     auto holder = voter(4, "a");
     holder.lent_vote = {{4}, "c", false};
