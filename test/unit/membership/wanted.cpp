@@ -99,4 +99,26 @@ BOOST_AUTO_TEST_CASE(a_plan_gives_a_new_member_the_wanted_role_and_changes_no_ot
     BOOST_TEST((refusal(w) == errc::configuration_invalid));
 }
 
+BOOST_AUTO_TEST_CASE(a_new_store_gets_its_zone_unless_the_change_counts_on_the_stored_one) {
+    auto const zone_after = [](auto system, std::uint64_t id, std::optional<std::string> wanted,
+                               std::string const& announced) -> std::string {
+        quorate::membership::electorate<decltype(system)> now{system, {}};
+        for (std::uint64_t const n : {1U, 2U, 3U}) now.members.push_back({{{n}, {n, n}}, "h:1"});
+        now.placements = {{{1}, "west"}, {{3}, "west"}};
+        quorate::wanted_member m{.id = {id}, .address = "h:1", .zone = std::move(wanted)};
+        if (quorate::membership::take_announced_zone(m, announced, now)) return "refused";
+        return m.zone.value_or("unset");
+    };
+    auto const tree = quorate::threshold_tree::of("all of (1, 2)");
+    BOOST_TEST(zone_after(tree, 1, "west", "east") == "refused");
+    BOOST_TEST(zone_after(quorate::majority::of(1, 2), 1, "west", "east") == "east");
+    BOOST_TEST(zone_after(tree, 1, "west", "west") == "west");
+    BOOST_TEST(zone_after(tree, 1, "west", "") == "west");
+    BOOST_TEST(zone_after(tree, 1, "north", "east") == "north");
+    BOOST_TEST(zone_after(tree, 1, std::nullopt, "east") == "east");
+    BOOST_TEST(zone_after(tree, 2, "", "east") == "east");      // it had no zone
+    BOOST_TEST(zone_after(tree, 3, "west", "east") == "east");  // a learner
+    BOOST_TEST(zone_after(tree, 4, "", "east") == "");          // a newcomer
+}
+
 BOOST_AUTO_TEST_SUITE_END()

@@ -164,8 +164,10 @@ BOOST_FIXTURE_TEST_CASE(the_new_disk_of_a_member_is_no_applicant, watched) {
     ask(3);
     wipe(3);
     member(3).other_store = tick.applicants.back().who.store;
+    tick.applicants.back().zone = "east";
     ask(6);
     pass(4s);
+    BOOST_TEST(at(3).other_zone == "east");
     BOOST_REQUIRE(now.servers.size() == 6U);
     server const& last = now.servers.back();
     BOOST_TEST((last.id.value == 6 && last.role == server_role::applicant && last.since == 4s));
