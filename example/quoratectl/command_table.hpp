@@ -283,8 +283,7 @@ inline constexpr command_row command_table[] = {
      "let drained or gone hosts have replicas again", "", "activate 2"},
     {topic::catalog, "catalog adopt", "[gone HOST,...]", runner_kind::hosts, "admin", "--wait",
      "create a catalog for hosts that have none",
-     "List all hosts in --at, and the lost ones after 'gone'. Afterwards, releases without a "
-     "catalog no longer open the hosts' directories.",
+     "List all hosts in --at, and the lost ones after 'gone'.",
      "--at a:7379,b:7379,c:7379 catalog adopt"},
     {topic::catalog, "catalog backup", "FILE", runner_kind::hosts, "admin", "--wait",
      "save the catalog's records, without the data of the groups", "FILE must not exist yet.",

@@ -98,7 +98,7 @@ enum class errc : std::uint8_t {
     /// The peer uses another term policy, command type or result type, or the directory holds other
     /// command types (doc/type_checks.md).
     wrong_policies,
-    /// The nodes share no protocol version. Upgrade the older node (doc/upgrading.md).
+    /// The nodes share no protocol version. Follow an upgrade path of doc/upgrading.md.
     wrong_version,
     /// The peer cannot decode this quorum system, or a program's own rule has been edited or is
     /// unsafe. Upgrade the peer first, or run the unedited program.

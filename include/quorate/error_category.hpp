@@ -73,7 +73,8 @@ inline char const* to_string(errc e) {
             return "the peer or the stored data has different command or result types, or a "
                    "different term policy; run a compatible program";
         case errc::wrong_version:
-            return "the peer shares no protocol version with this node; upgrade the older one";
+            return "the peer shares no protocol version with this node; see "
+                   "doc/upgrading.md#upgrade-paths";
         case errc::wrong_quorum:
             return "the peer cannot decode this cluster's quorum system, or its rule has been "
                    "edited; upgrade the peer, or run the unedited program";

@@ -169,7 +169,7 @@ struct catalog_status {
     catalog_counts groups{};
     std::vector<catalog_note> moves{};     ///< at most `notes_max`
     std::vector<catalog_note> troubles{};  ///< likewise; each says what to do
-    /// False if the leader's program is too old to report `sole_copies` and `weakened`.
+    /// Whether `sole_copies` and `weakened` are known. The first poll of a 0.4 leader lacks them.
     codecs::field_of_0_3<bool> has_margins{};
     /// The phase is `waiting`, and the autopilot has done all that it can. `text` has the remedy.
     codecs::field_of_0_3<bool> needs_operator{};

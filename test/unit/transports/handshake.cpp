@@ -317,7 +317,7 @@ BOOST_AUTO_TEST_CASE(an_older_protocol_is_refused_with_the_upgrade_step_whicheve
         BOOST_TEST((contains(why.text, versions) && contains(why.text, "stop all")), why.text);
     }
     auto const told = judge_reply(node(1), group, {2}, {{errc::wrong_version, "theirs"}, {}});
-    BOOST_TEST(told.text.starts_with("theirs; stop all servers"), told.text);
+    BOOST_TEST(told.text.starts_with("theirs. Servers before quorate 0.4"), told.text);
 }
 
 // (rule: rules-keep-their-answers)
