@@ -5,7 +5,10 @@
 #include <optional>
 #include <quorate/membership/wanted.hpp>
 #include <quorate/quorums/majority.hpp>
+#include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/term_policy.hpp>
+#include <string>
+#include <utility>
 #include <variant>
 
 BOOST_AUTO_TEST_SUITE(membership_wanted)
