@@ -53,4 +53,11 @@ BOOST_FIXTURE_TEST_CASE(missing_or_impossible_times_give_no_distance, two_hosts)
     BOOST_TEST(first.longest().count() == 0);
 }
 
+BOOST_FIXTURE_TEST_CASE(the_first_pulse_of_a_link_is_not_echoed, two_hosts) {
+    first.on_pulse({2}, {}, now, false);
+    messages::heartbeat back;
+    first.stamp({2}, back, now + 100ms);
+    BOOST_TEST(!back.commit);
+}
+
 BOOST_AUTO_TEST_SUITE_END()
