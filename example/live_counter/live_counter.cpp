@@ -39,7 +39,7 @@ struct increment {};  // the second release appends this command
 template <class... Commands>
 struct counter {
     using command = std::variant<Commands...>;
-    using result = std::uint64_t;  // only to work with the nodes and directories of quorate 0.2
+    using result = std::uint64_t;  // only to open directories written by quorate 0.2
     std::uint64_t apply(add a) { return total += a.amount; }
     std::uint64_t apply(clear) { return total = 0; }
     std::uint64_t apply(increment) { return ++total; }

@@ -83,7 +83,7 @@ struct snapshot_head {
     static std::optional<snapshot_head> decode(reader& in);
 
 private:
-    /// Set where `taken_at` stands: protocol version 2 reads a time there, and does not look at it.
+    /// Set in the stored `taken_at` if that field holds `payload_bytes` instead.
     static constexpr std::uint64_t counts_payloads = std::uint64_t{1} << 63U;
     /// Set in the count of configurations if `state_types` follows them.
     static constexpr std::uint32_t has_state_types = 1U << 8U;

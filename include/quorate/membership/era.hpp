@@ -17,7 +17,7 @@ namespace quorate::inline v1::membership {
 struct era {
     cluster_id cluster;  ///< none in a configuration of protocol version 2
     /// How many alternatives of the machine's command type may be used; 0: the types of all nodes
-    /// are the same, as protocol version 2 wants it. No later configuration has a lower one
+    /// are the same. No later configuration has a lower one
     /// (rule: levels-never-fall).
     std::uint32_t level = 0;
     friend bool operator==(era const&, era const&) = default;

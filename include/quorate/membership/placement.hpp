@@ -34,7 +34,7 @@ struct lent_vote {
     friend bool operator==(lent_vote const&, lent_vote const&) = default;
 };
 
-/// A lent vote is stored as the placement of this unused ID, which older releases read and ignore.
+/// A lent vote is stored as the placement of this unused ID.
 constexpr node_id lender_of(node_id holder) { return {~holder.value}; }
 
 inline constexpr std::size_t zone_size_max = announced_addresses::zone_size_max;

@@ -194,7 +194,7 @@ private:
             restart(p);
         }
         auto const* const c = p.raft().configuration();
-        // An earlier release would take an importer for an empty node.
+        // An importer must not be taken for an empty node.
         p.send({self, question.from, question.start, question.round, plan,
                 p.is_importing() || (c && !c->is_member(question.from))});
     }

@@ -242,7 +242,10 @@ BOOST_AUTO_TEST_CASE(a_frame_may_have_version_2_or_6) {
                                             codecs::crc32c(0, head.view().subspan(4)));
             frame_reader reader{{.group = group}};
             reader.copy_from(head.view());
-            BOOST_TEST(reader.next().has_value() == (version == 2 || version == 6));
+            auto f = reader.next();
+            BOOST_TEST(f.has_value() == (version == 2 || version == 6));
+            if (f && f->kind != piece_kind)
+                BOOST_TEST((to_cluster(*f) || to_parcel(std::move(*f))));
         }
 }
 

@@ -28,7 +28,6 @@ struct shared_path {
     std::uint32_t bytes_per_second = 40'000'000;
     std::uint32_t chunk_bytes = 256U << 10U;
     std::uint32_t transfers = 1;
-    quorate::duration latency_max = 500ms;
 };
 struct path_use {
     double share = 0;  ///< of the connection's rate, from the first request on
@@ -57,7 +56,7 @@ path_use transfer_over(shared_path const& path) {
         use.peak_bytes = std::max<std::uint64_t>(use.peak_bytes, wire.size() * path.chunk_bytes);
         auto const& r = wire.front();
         now = r.at;
-        BOOST_REQUIRE(r.to->take(r.number, now, path.latency_max));
+        BOOST_REQUIRE(r.to->take(r.number, now, 500ms));
         r.to->written(r.number + 1);
     }
     BOOST_TEST(std::ranges::all_of(windows, &chunk_window::is_whole));
