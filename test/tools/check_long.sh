@@ -264,19 +264,19 @@ run_small_disks() { # 5: a dead host's replicas do not fit until a host is added
 
 # === releases: formats, messages and public names
 
-run_upgrade() { # 30: rolling upgrades from the released servers, under load
-    built demo servers quorate_witness && check test/released/upgrade $demo || return
-    local old=build/released/7400c5e0/bin seed # that script has built these programs
-    check $groups/threads.py $demo/{shard_server,quoratectl} \
-        --old build/released/d70280c1/bin/shard_server
+run_upgrade() { # 30: upgrades from the released servers, under load and after a full stop
+    built demo servers quorate_witness && built clang own_type_server rule_server &&
+        check test/released/upgrade $demo $clang || return
+    check env QUORATE_SERVER_THREADS=2 test/released/upgrade $demo --only hosts_with_catalog
+    local old=build/released/fb26f50a/build/demo/bin seed # that script has built these programs
     built clang stock2 upgrade_client || return
     for seed in 1 2 3; do
         check test/servers/upgrade/upgrade.py --seed $seed $old/stock $clang/stock2 \
             $demo/quoratectl $clang/upgrade_client $old/stock_client
     done
     built clang locks_elect preloaded &&
-        check test/servers/locks/run --only queue_is_fair build/released/d70280c1/bin/locks \
-            $clang/locks_elect build/clang/test/libpreloaded.so
+        check test/servers/locks/run --only queue_is_fair $old/locks $clang/locks_elect \
+            build/clang/test/libpreloaded.so
 }
 run_stored_structs() { # 10: upgrades of services that keep structs of the library
     built demo quoratectl && built clang registry || return
