@@ -146,10 +146,15 @@ public:
         auto unreachable = pool.trouble();
         if (!pool.has_answering_link()) return unreachable;
         auto line = codecs::concat({"no host is serving group ", group.value});
-        for (auto const& c : contacts_)
-            if (auto const* link = pool.find(c.link);
-                link && c.error != errc::ok && !c.denied_since)
+        for (auto const& c : contacts_) {
+            auto const* const link = pool.find(c.link);
+            if (link && c.successor && !pool.follows_restores())
+                return codecs::concat({line, "; ", link->address().text,
+                                       " has a restored copy: to use it, make a new client, or set "
+                                       "the option follows_restores"});
+            if (link && c.error != errc::ok && !c.denied_since)
                 return codecs::concat({line, "; ", link->address().text, ": ", to_string(c.error)});
+        }
         return unreachable.empty() ? line : line + "; " + unreachable;
     }
 

@@ -412,7 +412,9 @@ BOOST_AUTO_TEST_CASE(by_default_a_restored_group_is_not_used) {
     f.down = {2, 3};
     f.groups[1] = {.hosts = {4}, .leader = 4, .restores = 1};
     f.settle();
-    BOOST_TEST((f.end_of(f.call(h, call_kind::read, "q"), 30s) == errc::wrong_cluster));
+    // Its own hosts may come back, so it waits for them.
+    BOOST_TEST(fails_with(f.end_of(f.call(h, call_kind::read, "q"), 30s), errc::timed_out,
+                          "has a restored copy"));
     BOOST_TEST(f.groups[1].executed.empty());
 }
 
