@@ -147,6 +147,25 @@ cluster_view view_of(membership_report<Quorum> const& r, node_status const& stat
     return v;
 }
 
+/// What to do if the rule has no value for the voters. After a fallback, the rule and the zones are
+/// right, and the missing voters are learners.
+template <class Quorum>
+[[gnu::cold]] std::string advice_without_value(cluster_view const& v,
+                                               piloting::rule_follower<Quorum> const& follower) {
+    std::vector<node_id> ids;
+    std::string command = "`quoratectl rule";
+    for (member_view const& m : v.members)
+        if (!m.spare) {
+            ids.push_back(m.id);
+            command += codecs::concat({" ", m.id.value});
+        }
+    if (follower.value_for(follower.voters(ids, false)).system)
+        return "which needs more voters; once the learners work, return to it with " + command +
+               "`";
+    return "and " + follower.present().why_not +
+           "; correct the rule or the zones, or name other voters with `quoratectl rule ID...`";
+}
+
 /// Adds how the stored system relates to the program's rule.
 template <class Quorum>
 [[gnu::cold]] void describe_rule(cluster_view& v, piloting::rule_follower<Quorum> const& follower) {
@@ -162,9 +181,8 @@ template <class Quorum>
             value ? "the quorum system differs from the program's rule, which gives " +
                         system_text(*value) +
                         "; once all servers run this program, adopt it with `quoratectl rule`"
-                  : "the quorum system is not the rule's, and " + why_not +
-                        "; correct the rule or the zones, or name other voters with `quoratectl "
-                        "rule ID...`";
+                  : "the quorum system is not the rule's, " +
+                        service::advice_without_value(v, follower);
         return;
     }
     // One voter has only one system. A change would also keep the autopilot from returning the

@@ -138,6 +138,19 @@ BOOST_AUTO_TEST_CASE(a_provisional_majority_gives_way_once_the_voters_allow_the_
     BOOST_TEST(!is_due(report_of(provisional({{1}}), "e"), by_majority));
 }
 
+BOOST_AUTO_TEST_CASE(after_a_fallback_the_warning_names_the_way_back_and_no_unsafe_rule) {
+    auto const warning = [](char const* zones) {
+        auto const now = report_of(majority::of(1, 2), zones);
+        auto view = service::view_of(now, {});
+        auto const function = function_of();
+        service::describe_rule(view, quorate::piloting::rule_follower{function, now});
+        return view.system_warning;
+    };
+    BOOST_TEST(warning("eew").ends_with("return to it with `quoratectl rule 1 2 3`"));
+    BOOST_TEST(!has(warning("eew"), "unsafe"));
+    BOOST_TEST(has(warning("eee"), "correct the rule or the zones"));
+}
+
 BOOST_AUTO_TEST_CASE(a_rule_is_checked_for_the_term_policy_and_may_throw) {
     std::vector<quorate::first_member> const two{{{1}, "h:1"}, {{2}, "h:2"}};
     quorate::voting_rule const anyone_elects{[](votes v) { return v.count() == v.total(); },
