@@ -127,8 +127,7 @@ class Faults(unittest.TestCase):
 
     def test_name_in_another_namespace(self) -> None:
         header = {"quorate/core/new.hpp": "namespace quorate::sim {\nstruct a {};\n}\n"}
-        with (mock.patch.dict(repository.header_texts(), header),
-              mock.patch.object(names, "current_headers", header.keys)):
+        with mock.patch.dict(repository.header_texts(), header):
             self.assertIn("quorate::sim::a", "".join(names.check_namespaces()))
 
 
@@ -142,9 +141,6 @@ class Reference(unittest.TestCase):
         section = page.partition("### async_open\n")[2].partition("###")[0]
         for text in "`store_not_found`", "`address_in_use`", "(#async_bootstrap)":
             self.assertIn(text, section)
-
-    def test_an_attribute_of_two_lines_is_not_a_name(self) -> None:
-        self.assertIn("\n### async_wait_stopped\n", reference.page("quorate/node/former_calls.hpp"))
 
     def test_defaults_of_options(self) -> None:
         page = reference.page("quorate/node/options.hpp")

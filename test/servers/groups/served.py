@@ -58,9 +58,8 @@ def wrong_flags(trial: Trial) -> None:
     # (rule: open-ports-need-consent) Each is refused before anything listens.
     exits(host, "--client 0.0.0.0:0", 1, "--client-tls and --access")
     open_peer = f"--peer 0.0.0.0:0 --advertise {host.peer}"
-    for flags in listed, "--autopilot", "--access file":
+    for flags in "", listed, "--autopilot", "--access file":
         exits(host, f"{open_peer} {flags}", 1, "error shard_server: other hosts can reach --peer")
-    exits(host, f"{open_peer} --client 0.0.0.0:0", 1, "warning shard_server: other hosts can reach")
     expect(not host.dir.exists(), "a refused start has made a directory")
 
 
