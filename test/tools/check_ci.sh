@@ -86,6 +86,6 @@ rest() {
     built clang raw_runs && check follows_spec build/clang/bin/raw_runs 101 20
     finish
     check has_one_vtable build/demo/bin/kv
-    check has_engines 14 clang rest # own_rules needs two builds of one quorum type
+    check has_engines 13 clang rest # own_rules needs two builds of one quorum type
     check has_engines 7 demo demo_servers optimized
 }
