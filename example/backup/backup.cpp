@@ -50,11 +50,11 @@ asio::awaitable<void> run(counter_node& node, counter_node& second,
     co_await node.async_stop();
 
     // The directory of a first node, made of the file. Others join it as they join any cluster.
-    auto const [report, bad] = quorate::backups::restore<counter>(
-        file, options_of_second, quorate::majority::of(2), "127.0.0.1:0", progress);
+    auto const [report, bad] =
+        quorate::backups::restore<counter>(file, options_of_second, "127.0.0.1:0", progress);
     check(bad);
     co_await second.async_open();
-    co_await second.async_wait(quorate::until::leader_known);
+    co_await second.async_wait(quorate::until::serving);  // a backup of several voters awaits them
     std::cout << "restored: "
               << co_await second.async_read([](counter const& c) { return c.value; }) << std::endl;
     co_await second.async_stop();

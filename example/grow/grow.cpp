@@ -84,7 +84,6 @@ int main() try {
         options.id = id;
         options.store.directory = (data / std::to_string(id.value)).string();
         options.disk = disk.get_executor();
-        options.nobody_else = true;  // this cluster is new: nobody has known these nodes
         nodes.emplace_back(context.get_executor(), options);
     }
     asio::co_spawn(context, run(nodes), [](std::exception_ptr e) {

@@ -56,7 +56,7 @@ START is one of:
   bootstrap     starts a new cluster with this node as its only member
   join          waits until quoratectl add or replace makes this node a member
   open          restarts the node from the data in DIRECTORY
-  restore FILE  restores a backup into DIRECTORY, and starts a new cluster from it
+  restore FILE  restores a backup into DIRECTORY; the new cluster serves once it has its voters
 
 --first-release runs the previous version of this program, to try an upgrade.
 --witness runs a member that votes, but stores no data.
@@ -111,11 +111,10 @@ void run(arguments const& a) {
     options.transport.listen = a.peer;
     options.disk = disk.get_executor();
     options.witness = a.witness;
-    options.nobody_else = a.start == "bootstrap";
     if (a.start == "restore") {
         quorate::work_progress progress;
-        auto const [report, bad] = quorate::backups::restore<Machine>(
-            a.backup, options, quorate::majority{a.id}, a.peer, progress);
+        auto const [report, bad] =
+            quorate::backups::restore<Machine>(a.backup, options, a.peer, progress);
         if (bad) throw std::runtime_error{bad.text};
     }
     quorate::node<Machine> node{context.get_executor(), options};

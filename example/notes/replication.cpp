@@ -87,9 +87,8 @@ void serve_replicated(std::string const& port, store& data, Settings const& sett
     options.snapshot_bytes_per_second = settings.snapshot_bytes_per_second();
     if (settings.has_restore()) {
         quorate::work_progress progress;
-        auto const [report, bad] = quorate::backups::restore<machine>(
-            settings.restore(), options, quorate::majority::of(settings.id()), settings.peer(),
-            progress);
+        auto const [report, bad] = quorate::backups::restore<machine>(settings.restore(), options,
+                                                                      settings.peer(), progress);
         exit_if(bad.code, bad.text);
     }
 

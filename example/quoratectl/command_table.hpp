@@ -260,6 +260,11 @@ inline constexpr command_row command_table[] = {
     {topic::hosts, "upgrade", "[GROUPS] [force]", runner_kind::hosts, "admin", "--wait,--parallel",
      "enable a new release in the groups; this cannot be undone",
      "All hosts of a group, except witnesses, must run the new program.", "upgrade 1-100"},
+    {topic::hosts, "open", "[GROUPS] [force]", runner_kind::hosts, "admin", "--wait,--parallel",
+     "let pending groups serve with the replicas that they have",
+     "A restored or recovered group serves no clients until it has its replicas. This gives each "
+     "such group a majority of its present servers, so a write may be on only one disk.",
+     "open 1-100"},
     {topic::hosts, "backup", "DIRECTORY [except GROUPS] [force]", runner_kind::hosts, "admin",
      "--wait,--parallel,--rate", "back up all groups",
      "It fails if a group is unavailable, unless you omit that with 'except'. With a catalog, a "

@@ -169,7 +169,8 @@ void await_preferred_leaders(shard_host& host) {
         host.find(group)->async_wait(is_preferred, asio::use_future).wait_until(deadline);
 }
 
-/// Makes the directory of a host that is the only member of each group of the backup.
+/// Makes the directory of a host that is the only member of each group of the backup. The quorum
+/// system orders the groups to serve from this one disk; without it they await their replicas.
 void restore(std::string const& backup, node_id id, std::filesystem::path const& data,
              std::string const& address) {
     shard_host::options const options{

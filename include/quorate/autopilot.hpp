@@ -61,8 +61,8 @@ public:
     ///   it may found a cluster (doc/backup_howto.md). If the load fails, the node stops.
     /// - An empty server asks the listed ones for their cluster, and waits to be admitted.
     /// - If all listed servers answer and stay empty for `stable_after`, the voter with the lowest
-    ///   ID that is no witness bootstraps the cluster. A majority of those that are no spares
-    ///   decides.
+    ///   ID that is no witness bootstraps the cluster. Those that are no spares decide, by
+    ///   `node_options::rule` or else as a majority.
     ///
     /// Completes when the node listens, which may be before it belongs to a cluster. Signature,
     /// errors and cancellation as `node::async_bootstrap`. The node must be alive for this call.
@@ -70,22 +70,29 @@ public:
         requires(!std::convertible_to<Token, quorum>)
     auto async_start(std::vector<first_member> members, Token&& token = default_token()) {
         auto all = driver::majority_of<quorum>(members);
-        return async_start(std::move(members), std::move(all), std::forward<Token>(token));
+        return start(std::move(members), std::move(all), {.follows_rule = true},
+                     std::forward<Token>(token));
     }
     /// The same with the quorum system for a new cluster.
     template <class Token = default_token>
     auto async_start(std::vector<first_member> members, quorum q, Token&& token = default_token()) {
-        auto const& engine = driver::engine_access::of(node_);
-        using engine_type = typename std::remove_cvref_t<decltype(engine)>::element_type;
-        return driver::initiate<Token, void(error_code, start_report)>(
-            driver::initiate_request<engine_type, driver::requests::start<quorum>>{engine}, token,
-            driver::start_call::automatic, std::move(members), std::move(q), invalid_);
+        return start(std::move(members), std::move(q), {}, std::forward<Token>(token));
     }
 
     /// What it sees and plans, as of its last tick. `node_status::autopilot` has the same.
     autopilot_status status() const { return shell_->status(); }
 
 private:
+    template <class Token>
+    auto start(std::vector<first_member> members, quorum q, driver::start_terms terms,
+               Token&& token) {
+        auto const& engine = driver::engine_access::of(node_);
+        using engine_type = typename std::remove_cvref_t<decltype(engine)>::element_type;
+        return driver::initiate<Token, void(error_code, start_report)>(
+            driver::initiate_request<engine_type, driver::requests::start<quorum>>{engine}, token,
+            driver::start_call::automatic, std::move(members), std::move(q), terms, invalid_);
+    }
+
     Node& node_;
     failure invalid_;
     std::shared_ptr<piloting::shell> shell_;

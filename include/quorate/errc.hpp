@@ -51,8 +51,8 @@ enum class errc : std::uint8_t {
     /// The new member does not answer. Start it with `async_join`, and check its address and
     /// firewall.
     node_not_found,
-    /// The leader has committed nothing yet, or too many voters are repairing their logs. Retry
-    /// later.
+    /// The leader has committed nothing yet, its cluster is pending, or too many voters are
+    /// repairing their logs. Retry later.
     leader_not_ready,
     /// Another change came first. Read the membership again.
     membership_changed,
@@ -152,6 +152,9 @@ enum class errc : std::uint8_t {
     no_election_quorum,
     /// This node cannot win the election of a fallback. Ask a server with the newest log.
     log_behind,
+    /// A new, restored or recovered cluster lacks its voters, or its rule has no value for them.
+    /// Retry later. `message_of` says what it waits for, and how to accept less.
+    voters_pending,
 };
 
 }  // namespace quorate::inline v1

@@ -36,8 +36,7 @@ inline char const* to_string(errc e) {
             return "the intended leader lags or did not take over in time; check it and retry";
         case errc::unknown_node: return "the named node is not a voting member; check its ID";
         case errc::node_not_found: return "the node does not answer; is it running and reachable?";
-        case errc::leader_not_ready:
-            return "the leader is not ready to change the membership yet; try again in a moment";
+        case errc::leader_not_ready: return "the leader is not ready yet; try again in a moment";
         case errc::membership_changed:
             return "the membership has changed since it was read; read it again and retry";
         case errc::change_in_progress:
@@ -106,6 +105,7 @@ inline char const* to_string(errc e) {
         case errc::no_election_quorum: return "too few voters answer to elect a leader; start more";
         case errc::log_behind:
             return "this node cannot be elected; ask a server with the newest log";
+        case errc::voters_pending: return "the cluster still awaits its voters; see its status";
         case errc::session_busy:
             return "another write of this session is in flight; wait, or use another session";
         case errc::position_unknown:

@@ -31,8 +31,8 @@ template class driver::engine<hosting::hosted_policies<default_policies>>;
 template class hosting::host_engine<default_policies>;
 
 template auto backups::restore_groups(backups::state_versions, std::string const&, host_options<>,
-                                      majority const&, std::string const&, work_progress&,
-                                      backups::restore_host_options const&,
+                                      driver::lone_start<majority> const&, std::string const&,
+                                      work_progress&, backups::restore_host_options const&,
                                       backups::trial_load const&)
     -> std::pair<backups::restored_groups, failure>;
 template auto backups::salvage_replica(driver::hosted_machine&, host_options<>&, group_id,
@@ -41,7 +41,7 @@ template auto backups::salvage_replica(driver::hosted_machine&, host_options<>&,
 template auto hosting::find_groups_without_quorum(host_options<>&, std::vector<node_id> const&)
     -> std::pair<std::vector<group_id>, failure>;
 template auto hosting::recover_groups(host_options<>&, std::vector<group_id> const&,
-                                      majority const&, bool)
+                                      driver::lone_start<majority> const&, bool)
     -> std::pair<lost_groups_report, failure>;
 
 // These parts of a host's ports need neither HTTP nor JSON. service/src.hpp cannot compile them,

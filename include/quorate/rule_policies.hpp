@@ -4,6 +4,7 @@
 #define QUORATE_RULE_POLICIES_HPP
 
 #include <quorate/node/policies.hpp>
+#include <quorate/node/rule_maker.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
 #include <quorate/quorums/rule_of.hpp>
@@ -13,8 +14,9 @@ namespace quorate::inline v1 {
 
 /// The default policies, with a quorum type that holds a majority or any result of `rule_of`.
 ///
+///     quorate::node_options<quorate::rule_policies> options;
+///     options.rule = {commits, elects};
 ///     quorate::node<counter, quorate::rule_policies> node{executor, options};
-///     co_await node.async_bootstrap(members, quorate::rule_of(members, commits), token);
 ///
 /// The rule is a value, so an edit of it does not recompile the engine, which the CMake target
 /// `quorate::rules` has. These nodes open the data of nodes with the default policies, and run in

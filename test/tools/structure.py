@@ -155,20 +155,22 @@ PARTS = {
                               "node/changes.hpp node/check_contracts.hpp node/check_policies.hpp "
                               "node/default_parts.hpp node/lost_quorum_report.hpp node/office.hpp "
                               "node/options.hpp node/policies.hpp node/position.hpp "
-                              "node/quorum_of.hpp node/start.hpp node/until.hpp",
+                              "node/quorum_of.hpp node/rule.hpp node/start.hpp node/until.hpp",
                               f"{MEMBERSHIP} {COMMON} core status {POLICIES}"),
          # Every file that uses a node compiles this, so it does not know the engine.
-         "calls": Layer("driver/calls/ driver/machine/", CALLS),
+         "calls": Layer("driver/calls/ driver/machine/ driver/rule_keeper.hpp", CALLS),
          "driver": Layer("driver/", f"{CALLS} core driver_steps"),
          "node": Layer("admission.hpp node.hpp rule_policies.hpp rules_src.hpp src.hpp node/",
                        f"{NODE} core clocks machines"),
          "threaded_node": Layer("threaded_node.hpp service/process/context_thread.hpp", NODE),
          "umbrella": Layer("quorate.hpp", f"{NODE} {POLICIES}")},
-        allows={Ban.REAL_TIME: "machines/sessions.hpp", Ban.SYSTEM: "driver/sync_signal.hpp",
+        allows={Ban.REAL_TIME: "driver/lone_start.hpp machines/sessions.hpp",
+                Ban.SYSTEM: "driver/sync_signal.hpp",
                 Ban.THREADS: "service/", Ban.TYPE_ERASURE: "service/"},
         namespaces={"announcements": "node/announced_address.hpp", "machines": "snapshot_files.hpp",
                     "option_checks": "node/options.hpp", "rehearsals": "node/rehearsal.hpp",
                     "retries": "node/retry.hpp node/session.hpp",
+                    "driver": "node/lost_quorum.hpp", "ruling": "node/rule*.hpp",
                     "until": "node/office.hpp node/until.hpp"},
         asserts="driver/"),
     "analysis": Part(

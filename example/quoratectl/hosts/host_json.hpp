@@ -60,6 +60,7 @@ inline seen_replica read_replica(payloads::replica const& m, node_id host) {
                    .applied = m.applied.value_or(0),
                    .system = m.system.value_or(""),
                    .is_exposed = m.exposed.value_or(false)};
+    r.is_pending = m.pending.value_or(false);
     if (!m.members) return r;
     for (auto const& each : *m.members) {
         auto const id = r.members.emplace_back(node_id{each.id});

@@ -89,6 +89,7 @@ inline std::string action_text(step const& s) {
         case step_kind::remove: return "remove " + host_name(s.from);
         case step_kind::priority: return "change the priorities";
         case step_kind::transfer: return "transfer the leadership from " + host_name(s.from);
+        case step_kind::open: return "open with a majority of " + hosts_name(s.to);
         case step_kind::backup: break;
     }
     return "back up";

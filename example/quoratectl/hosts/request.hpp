@@ -42,6 +42,7 @@ inline constexpr host_syntax host_words[] = {
     {"remove", "reduced"},
     {"priority", "updated"},
     {"transfer", "transferred"},
+    {"open", "opened"},
 };
 inline host_syntax const& syntax_of(host_verb verb) {
     return host_words[static_cast<std::size_t>(verb)];
@@ -141,7 +142,7 @@ private:
         auto const is = [&](auto... verbs) { return ((r.verb == verbs) || ...); };
         bool const has_more = !rest().empty() && !is_next("trouble") && !is_next("force");
         if (is(create, destroy, drop, add, move, remove, priority, transfer) ||
-            (is(groups, upgrade) && has_more))
+            (is(groups, upgrade, open) && has_more))
             r.groups = read_groups();
         if (is(create) && r.groups.count() > created_max)
             fail("create at most " + count_text(created_max) + " at a time");

@@ -40,7 +40,7 @@ public:
           how_{std::move(how)},
           trial_{trial} {}
 
-    failure run(state_versions versions, quorum_of<Policies> const& alone,
+    failure run(state_versions versions, driver::lone_start<quorum_of<Policies>> const& start,
                 std::string const& address) {
         if (auto f = hosting::check_options(options_)) return f;
         if (options_.witness)
@@ -59,7 +59,7 @@ public:
             return {errc::option_invalid, codecs::concat({"restore: the backup has ", listed.size(),
                                                           " groups; raise groups_max"})};
         for (auto const& g : listed)
-            if (auto f = check(g, versions, alone, address)) return of_group(g.group, f);
+            if (auto f = check(g, versions, start, address)) return of_group(g.group, f);
         if (auto f = check_room(directory, file_bytes_ + log_bytes_)) return f;
         return write_directory(codecs::from_path(directory), exists,
                                [&](std::string const& path, bool as_one_file) {
@@ -116,7 +116,8 @@ private:
     }
 
     /// Plans the replica of a group, and reads its whole file unless a trial will.
-    failure check(listed_group const& g, state_versions versions, quorum_of<Policies> const& alone,
+    failure check(listed_group const& g, state_versions versions,
+                  driver::lone_start<quorum_of<Policies>> const& start,
                   std::string const& address) {
         file from;
         if (auto f = open_group(backup_, g, from)) return f;
@@ -125,7 +126,7 @@ private:
         member_id const self{options_.id, {entropy(), entropy() | 1U}};
         auto const fresh =
             membership::successor_of(from.head().cluster, {entropy(), entropy() | 1U});
-        auto [replica, refused] = plan<typename Policies::terms>(from.head(), self, fresh, alone,
+        auto [replica, refused] = plan<typename Policies::terms>(from.head(), self, fresh, start,
                                                                  address, how_.skip_ahead);
         if (refused) return std::move(refused);
         if (auto f = trial_ ? failure{} : read_all(from, progress_)) return f;
@@ -206,11 +207,11 @@ private:
 template <class Policies>
 [[gnu::abi_tag("if_undefined_include_host_restorer_hpp")]] auto restore_groups(
     state_versions versions, std::string const& backup, host_options<Policies> options,
-    quorum_of<Policies> const& alone, std::string const& address, work_progress& progress,
-    restore_host_options const& how, trial_load const& trial)
+    driver::lone_start<quorum_of<Policies>> const& start, std::string const& address,
+    work_progress& progress, restore_host_options const& how, trial_load const& trial)
     -> std::pair<std::map<group_id, restored>, failure> {
     host_restorer<Policies> restorer{backup, std::move(options), progress, how, trial};
-    if (auto f = restorer.run(versions, alone, address)) return {{}, std::move(f)};
+    if (auto f = restorer.run(versions, start, address)) return {{}, std::move(f)};
     return {restorer.report(), failure{}};
 }
 

@@ -20,6 +20,8 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/affiliation.hpp>
+#include <quorate/driver/index_skip.hpp>
+#include <quorate/driver/lone_start.hpp>
 #include <quorate/driver/lone_survivor.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
@@ -62,40 +64,43 @@ struct restored_node {
     snapshot_head head;
     quorate::ballot ballot;
     member_id self;
+    std::uint64_t skip_ahead = 0;
+    bool is_pending = false;
 };
 
-/// Where the state of a backup is placed in the new log; see restore_options::skip_ahead. Nothing
-/// if that would leave less than half of all indexes or terms.
+/// Where the state of a backup is placed in the new log at the time `now`, and at least
+/// `skip_ahead` entries and elections later. Nothing if that would leave less than half of all
+/// indexes or terms.
 template <class Terms>
 std::optional<log_id> skipped_to(snapshot_head const& from, member_number number,
-                                 std::uint64_t skip_ahead) {
-    auto const first = Terms::next({}, number);
+                                 std::uint64_t skip_ahead, std::uint64_t now) {
     auto const& old = from.base.at;
-    if (skip_ahead == 0) return log_id{first, old.index};
     // What one election adds to the term, in the old cluster or in the new one.
-    auto step = Terms::next(first, number).value - first.value;
+    auto scale = driver::term_scale::of<Terms>();
     if (membership::name_rules(from.base.configurations.back().payload.view()).first ==
         distinct_terms::name)
-        step = std::max(step, member_number_max + 1);
+        scale.step = std::max(scale.step, member_number_max + 1);
+    auto const step = scale.step;
     constexpr std::uint64_t half = std::uint64_t{1} << 63U;
     if (half <= old.index.value || half - old.index.value <= skip_ahead || half <= old.term.value ||
         (half - old.term.value) / step <= skip_ahead)
         return std::nullopt;
     // A later election may have been won by a member with a higher number.
     term const last{old.term.value + skip_ahead * step + (step - 1)};
-    return log_id{Terms::next(last, number), old.index + skip_ahead};
+    return log_id{Terms::next(std::max(last, scale.after(old.term, now)), number),
+                  std::max(old.index + skip_ahead, driver::index_after(old.index, now))};
 }
 
 /// Plans the first configuration of the new cluster. It stands where the state is: so the state and
 /// who decides belong together, as in any snapshot (rule: restored-is-another-cluster).
 template <class Terms, class Quorum>
 std::pair<restored_node, failure> plan(snapshot_head const& from, member_id self, cluster_id fresh,
-                                       Quorum const& alone, std::string const& address,
-                                       std::uint64_t skip_ahead = 0) {
+                                       driver::lone_start<Quorum> const& start,
+                                       std::string const& address, std::uint64_t skip_ahead = 0) {
     auto const refuse = [](std::string const& why) {
         return std::pair{restored_node{}, failure{errc::configuration_invalid, "restore: " + why}};
     };
-    if (auto const why = driver::refuse_alone<Terms>(alone, self.id); !why.empty())
+    if (auto const why = driver::refuse_alone<Terms>(start, self.id); !why.empty())
         return refuse(why);
     auto const before = from.base.configurations.back().payload.view();
     auto const number = membership::next_number_in(before);
@@ -103,19 +108,19 @@ std::pair<restored_node, failure> plan(snapshot_head const& from, member_id self
         return refuse(
             "the backup's membership is unreadable, or has used all member numbers; use another "
             "backup");
-    auto const first = driver::lone_configuration<Terms>({self, address, number, {}}, alone, before,
+    auto const first = driver::lone_configuration<Terms>({self, address, number, {}}, start, before,
                                                          {number.value + 1},
                                                          {fresh, membership::era_of(before).level});
     writer payload;
     membership::encode(payload, first, Terms::name);
-    auto const skipped = skipped_to<Terms>(from, number, skip_ahead);
+    auto const skipped = skipped_to<Terms>(from, number, skip_ahead, start.now);
     if (!skipped)
         return {restored_node{},
                 {errc::option_invalid,
                  codecs::concat({"restore: skipping ", skip_ahead,
                                  " ahead would leave too few indexes or terms; skip fewer"})}};
     log_id const at = *skipped;
-    restored_node r{from, {at.term, {}}, self};
+    restored_node r{from, {at.term, {}}, self, skip_ahead, bool{*first.current.sole_voter}};
     r.head.base = {at, {{at, shared_bytes::copy_of(payload.view())}}};
     r.head.cluster = fresh;
     r.head.taken_at = 0;
@@ -135,7 +140,8 @@ restored report_of(snapshot_id const& state, snapshot_head const& from, restored
             old ? membership::rule_text(*old)
                 : codecs::concat({"a system of type ", membership::name_rules(before.view()).second,
                                   ", which this program cannot read"}),
-            before};
+            before,
+            to.is_pending};
 }
 
 /// Fails if the program cannot load the state. `name` is that of the backup.
@@ -173,12 +179,13 @@ void stage_restored(restored_node const& r, Log& log) {
     log.save_joined(r.head.base.at.index);
 }
 
-/// Equal for two restores that give the same state at the same place of the log; never 0.
-inline std::uint64_t origin_of(cluster_id old, snapshot_id const& state, log_id restored_at) {
+/// Equal for two restores of the same state with the same `skip_ahead`; never 0. Their times may
+/// differ, because only the founder's log is kept.
+inline std::uint64_t origin_of(cluster_id old, snapshot_id const& state, std::uint64_t skip_ahead) {
     std::uint64_t origin = 0;
     for (std::uint64_t const part :
          {old.high, old.low, state.at.term.value, state.at.index.value, state.digest.bytes,
-          std::uint64_t{state.digest.checksum}, restored_at.term.value, restored_at.index.value}) {
+          std::uint64_t{state.digest.checksum}, skip_ahead}) {
         auto seed = origin ^ part;
         origin = codecs::splitmix64(seed);
     }
@@ -192,7 +199,7 @@ failure write_record(Files files, std::string const& directory, restored_node co
     driver::record_file<Files> out{std::move(files), directory, driver::restore_file_name};
     driver::restore_record record;
     if (auto f = record.read(out, r.self.store); f || !out.is_used()) return f;
-    record = {r.head.cluster, origin_of(from.cluster, state, r.head.base.at),
+    record = {r.head.cluster, origin_of(from.cluster, state, r.skip_ahead),
               driver::string_of(from.base.configurations.back().payload.view())};
     return record.write(out);
 }
@@ -423,7 +430,7 @@ inline failure check_room(std::filesystem::path directory, std::uint64_t bytes) 
 template <class Policies, class Source>
 std::pair<restored, failure> restore_from(state_versions versions, Source& from,
                                           std::string const& name, node_options<Policies> options,
-                                          quorum_of<Policies> const& alone,
+                                          driver::lone_start<quorum_of<Policies>> const& start,
                                           std::string const& address, work_progress& progress,
                                           restore_options const& how, trial_load const& trial) {
     auto const refuse = [](failure f) { return std::pair{restored{}, std::move(f)}; };
@@ -446,7 +453,7 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
     auto const fresh =
         membership::successor_of(from.head().cluster, {options.entropy(), options.entropy()});
     auto const [node, refused] =
-        plan<typename Policies::terms>(from.head(), self, fresh, alone, address, how.skip_ahead);
+        plan<typename Policies::terms>(from.head(), self, fresh, start, address, how.skip_ahead);
     if (refused) return refuse(refused);
 
     auto const write = [&, &r = node](std::string const& path, bool as_one_file) {
@@ -465,33 +472,45 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
 template <class Policies>
 std::pair<restored, failure> restore(state_versions versions, std::string const& path,
                                      node_options<Policies> options,
-                                     quorum_of<Policies> const& alone, std::string const& address,
-                                     work_progress& progress, restore_options const& how = {},
+                                     driver::lone_start<quorum_of<Policies>> const& start,
+                                     std::string const& address, work_progress& progress,
+                                     restore_options const& how = {},
                                      trial_load const& trial = {}) {
     file from{{}, log_stores::system_files::resolve(path)};
-    return restore_from(versions, from, path, std::move(options), alone, address, progress, how,
+    return restore_from(versions, from, path, std::move(options), start, address, progress, how,
                         trial);
 }
 /// The same from a stream.
 template <class Policies>
 std::pair<restored, failure> restore(state_versions versions, stream& from,
                                      node_options<Policies> options,
-                                     quorum_of<Policies> const& alone, std::string const& address,
-                                     work_progress& progress, restore_options const& how = {},
+                                     driver::lone_start<quorum_of<Policies>> const& start,
+                                     std::string const& address, work_progress& progress,
+                                     restore_options const& how = {},
                                      trial_load const& trial = {}) {
-    return restore_from(versions, from, "the backup", std::move(options), alone, address, progress,
+    return restore_from(versions, from, "the backup", std::move(options), start, address, progress,
                         how, trial);
 }
 
-/// Makes the directory of a node from a backup: the only voter of a new cluster. `Machine` is the
-/// state machine that will load it, `alone` is a quorum system of this node only, and `address` is
-/// where others will dial it. The node is then started by `async_open`, with the same options;
-/// others join, and a change of the membership admits them and chooses the quorum system. With
-/// `autopilot::async_start`, any of the listed nodes may restore the same backup, and the voters
-/// return by themselves (doc/backup_howto.md).
+/// How a restore starts a node for which nobody has ordered a quorum system.
+template <class Policies>
+driver::lone_start<quorum_of<Policies>> awaiting_start(node_options<Policies> const& options) {
+    using enum driver::awaits_voters;
+    auto start = driver::lone_start<quorum_of<Policies>>::awaiting(
+        options.id, options.rule ? always : if_there_were_several);
+    if (options.rule && std::ranges::size(start.alone.members()) == 1)
+        start.instead_of_one = start.alone;
+    return start;
+}
+
+/// Makes the directory of a node from a backup: the only member of a new cluster. `from` is a path,
+/// or a `stream`, which is read once, to its end. `Machine` is the state machine that will load
+/// it, and `address` is where others will dial it. The node is then started by `async_open`, with
+/// the same options, and others join. With `autopilot::async_start`, any of the listed nodes may
+/// restore the same backup, and the voters return by themselves (doc/backup_howto.md).
 ///
-/// If the quorum type has no value with one member, pass a default one as `alone`. The node then
-/// votes alone, until a change has added all voters of the backup's system, or names another one.
+/// The cluster is pending until a change has added all voters of the backup, or orders another
+/// system. It serves at once only if the backup has one voter, and `options` has no rule.
 ///
 /// Either the whole node is there afterwards, or none: its log gets its name last. What a crash
 /// leaves has the name of the directory and `.restoring`, or is `restoring` in a directory that
@@ -501,27 +520,38 @@ std::pair<restored, failure> restore(state_versions versions, stream& from,
 /// Blocks the calling thread. Errors: option_invalid (the directory is not empty or not named,
 /// `witness` is set, or `skip_ahead` is too large), configuration_invalid, store_* (also of the
 /// backup; store_full: there is too little room), wrong_policies (the state has other types).
-template <class Machine, class Policies>
-std::pair<restored, failure> restore(std::string const& path, node_options<Policies> options,
-                                     quorum_of<Policies> const& alone, std::string const& address,
-                                     work_progress& progress, restore_options const& how = {}) {
-    return backups::restore(state_versions::of<Machine>(), path, std::move(options), alone, address,
-                            progress, how);
+template <class Machine, class Policies, class From>
+std::pair<restored, failure> restore(From&& from, node_options<Policies> options,
+                                     std::string const& address, work_progress& progress,
+                                     restore_options const& how = {}) {
+    auto const start = backups::awaiting_start(options);
+    return backups::restore(state_versions::of<Machine>(), std::forward<From>(from),
+                            std::move(options), start, address, progress, how);
 }
 
-/// The same from a stream, which is read once, to its end.
-template <class Machine, class Policies>
-std::pair<restored, failure> restore(stream& from, node_options<Policies> options,
-                                     quorum_of<Policies> const& alone, std::string const& address,
-                                     work_progress& progress, restore_options const& how = {}) {
-    return backups::restore(state_versions::of<Machine>(), from, std::move(options), alone, address,
-                            progress, how);
+/// The same, but it also loads the state into a temporary machine from `factory`. If that fails,
+/// for example because the result type of `sessions<>` has changed, the error is machine_failed and
+/// the directory is not made. A durable machine from `factory` must not use the node's database.
+template <class Machine, class Policies, class From, machine_factory<Machine> Factory>
+std::pair<restored, failure> restore(From&& from, node_options<Policies> options,
+                                     std::string const& address, work_progress& progress,
+                                     restore_options const& how, Factory factory) {
+    auto const start = backups::awaiting_start(options);
+    auto const load = [&](trial_state const& s) { return backups::load_into_new(factory, s); };
+    return backups::restore(state_versions::of<Machine>(), std::forward<From>(from),
+                            std::move(options), start, address, progress, how,
+                            trial_load::by(load));
 }
 
-/// The same from a path or a stream, but it also loads the state into a temporary machine from
-/// `factory`. If that fails, for example because the result type of `sessions<>` has changed, the
-/// error is machine_failed and the directory is not made. A durable machine from `factory` must
-/// not use the node's database.
+/// These order `alone`, a quorum system of this node only, so the cluster serves from one disk. A
+/// default value of a type that has no such system leaves it pending.
+template <class Machine, class Policies, class From>
+std::pair<restored, failure> restore(From&& from, node_options<Policies> options,
+                                     quorum_of<Policies> const& alone, std::string const& address,
+                                     work_progress& progress, restore_options const& how = {}) {
+    return backups::restore(state_versions::of<Machine>(), std::forward<From>(from),
+                            std::move(options), alone, address, progress, how);
+}
 template <class Machine, class Policies, class From, machine_factory<Machine> Factory>
 std::pair<restored, failure> restore(From&& from, node_options<Policies> options,
                                      quorum_of<Policies> const& alone, std::string const& address,
@@ -536,7 +566,7 @@ std::pair<restored, failure> restore(From&& from, node_options<Policies> options
 /// A value of another quorum type: does not compile, and says what to do.
 template <class Machine, class Policies, class From,
           quorums::other_kind_than<quorum_of<Policies>> Other>
-std::pair<restored, failure> restore(From const&, node_options<Policies> const&, Other const&,
+std::pair<restored, failure> restore(From&&, node_options<Policies> const&, Other const&,
                                      std::string const&, work_progress&,
                                      restore_options const& = {}) {
     quorum_of<Policies> needed;

@@ -9,6 +9,7 @@
 #include <quorate/backups/restored.hpp>
 #include <quorate/backups/state_versions.hpp>
 #include <quorate/backups/trial_load.hpp>
+#include <quorate/driver/lone_start.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/node/quorum_of.hpp>
@@ -35,15 +36,44 @@ using restored_groups = std::map<group_id, restored>;
 template <class Policies>
 [[gnu::abi_tag("if_undefined_include_host_restorer_hpp")]] auto restore_groups(
     state_versions versions, std::string const& backup, host_options<Policies> options,
-    quorum_of<Policies> const& alone, std::string const& address, work_progress& progress,
-    restore_host_options const& how, trial_load const& trial)
+    driver::lone_start<quorum_of<Policies>> const& start, std::string const& address,
+    work_progress& progress, restore_host_options const& how, trial_load const& trial)
     -> std::pair<restored_groups, failure>;
 
+/// `restore_groups` for this machine, with a trial unless `make` is `nullptr`.
+template <class Machine, class Policies, class Make>
+std::pair<restored_groups, failure> restore_with(
+    std::string const& backup, host_options<Policies> options,
+    driver::lone_start<quorum_of<Policies>> const& start, std::string const& address,
+    work_progress& progress, restore_host_options const& how, [[maybe_unused]] Make make) {
+    // rule: durable-machines-use-files
+    if constexpr (durable_machine<Machine>) options.small_state_bytes_max = 0;
+    auto const restore = [&](trial_load const& trial) {
+        return backups::restore_groups(state_versions::of<Machine>(), backup, std::move(options),
+                                       start, address, progress, how, trial);
+    };
+    if constexpr (std::is_null_pointer_v<Make>) {
+        return restore({});
+    } else {
+        auto const load = [&](trial_state const& s) {
+            return backups::load_into_new([&] { return make(s.group); }, s);
+        };
+        return restore(trial_load::by(load));
+    }
+}
+
+template <class Policies>
+driver::lone_start<quorum_of<Policies>> awaiting_groups(host_options<Policies> const& options) {
+    return driver::lone_start<quorum_of<Policies>>::awaiting(
+        options.id, driver::awaits_voters::if_there_were_several);
+}
+
 /// Makes the directory of a host from the directory that `async_take_all` wrote. It does for each
-/// group what `restore` does for a node: this host is the only voter of a new cluster, which keeps
-/// the state, its sessions and its level, and refuses the old members. `alone` is a quorum system
-/// of this host only, and `address` is where others will dial it. Open the host with the same
-/// options, and add hosts with empty directories by membership changes.
+/// group what `restore` does for a node: this host is the only member of a new cluster, which keeps
+/// the state, its sessions and its level, and refuses the old members. `address` is where others
+/// will dial it. Open the host with the same options, and add hosts with empty directories by
+/// membership changes. A group that had several voters is pending until it has them again, a
+/// catalog has replicated it, or a change orders another system.
 ///
 /// To spread the groups over several hosts, call it on each with the same `how.hosts`. A new
 /// `catalog` of these hosts then adopts and replicates the groups, and reports a missing share as
@@ -62,13 +92,14 @@ template <class Policies>
 ///
 /// With QUORATE_SEPARATE_HOST and custom policies, also include backups/host_restorer.hpp.
 template <class Machine, class Policies>
-std::pair<restored_groups, failure> restore_host(
-    std::string const& backup, host_options<Policies> options, quorum_of<Policies> const& alone,
-    std::string const& address, work_progress& progress, restore_host_options const& how = {}) {
-    // rule: durable-machines-use-files
-    if constexpr (durable_machine<Machine>) options.small_state_bytes_max = 0;
-    return backups::restore_groups(state_versions::of<Machine>(), backup, std::move(options), alone,
-                                   address, progress, how, {});
+std::pair<restored_groups, failure> restore_host(std::string const& backup,
+                                                 host_options<Policies> options,
+                                                 std::string const& address,
+                                                 work_progress& progress,
+                                                 restore_host_options const& how = {}) {
+    auto const start = backups::awaiting_groups(options);
+    return backups::restore_with<Machine>(backup, std::move(options), start, address, progress, how,
+                                          nullptr);
 }
 
 /// The same, but before it writes, it also loads each state into a temporary machine from
@@ -78,16 +109,32 @@ template <class Machine, class Policies, class Make>
     requires std::same_as<std::invoke_result_t<Make&, group_id>, Machine>
 std::pair<restored_groups, failure> restore_host(std::string const& backup,
                                                  host_options<Policies> options,
+                                                 std::string const& address,
+                                                 work_progress& progress,
+                                                 restore_host_options const& how, Make make) {
+    auto const start = backups::awaiting_groups(options);
+    return backups::restore_with<Machine>(backup, std::move(options), start, address, progress, how,
+                                          std::move(make));
+}
+
+/// These order `alone`, a quorum system of this host only, so each group serves from one disk.
+template <class Machine, class Policies>
+std::pair<restored_groups, failure> restore_host(
+    std::string const& backup, host_options<Policies> options, quorum_of<Policies> const& alone,
+    std::string const& address, work_progress& progress, restore_host_options const& how = {}) {
+    return backups::restore_with<Machine>(backup, std::move(options), alone, address, progress, how,
+                                          nullptr);
+}
+template <class Machine, class Policies, class Make>
+    requires std::same_as<std::invoke_result_t<Make&, group_id>, Machine>
+std::pair<restored_groups, failure> restore_host(std::string const& backup,
+                                                 host_options<Policies> options,
                                                  quorum_of<Policies> const& alone,
                                                  std::string const& address,
                                                  work_progress& progress,
                                                  restore_host_options const& how, Make make) {
-    if constexpr (durable_machine<Machine>) options.small_state_bytes_max = 0;
-    auto const load = [&](trial_state const& s) {
-        return backups::load_into_new([&] { return make(s.group); }, s);
-    };
-    return backups::restore_groups(state_versions::of<Machine>(), backup, std::move(options), alone,
-                                   address, progress, how, trial_load::by(load));
+    return backups::restore_with<Machine>(backup, std::move(options), alone, address, progress, how,
+                                          std::move(make));
 }
 
 }  // namespace quorate::inline v1::backups

@@ -13,9 +13,8 @@ namespace quorate::inline v1::backups {
 
 /// The options of `restore`.
 struct restore_options {
-    /// The new cluster continues this many entries and this many terms after the backup. Choose
-    /// more than the old cluster can have written since, so that no index, term or `office::fence`
-    /// is used twice. With 0, indexes continue at the backup's and terms start over.
+    /// The new cluster always continues at higher indexes and terms, which follow from the wall
+    /// clock. It skips at least this many entries and elections after the backup.
     std::uint64_t skip_ahead = 0;
 };
 

@@ -3,6 +3,7 @@
 #ifndef QUORATE_BACKUPS_RESTORED_HPP
 #define QUORATE_BACKUPS_RESTORED_HPP
 
+#include <quorate/codecs/added_fields.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/shared_bytes.hpp>
@@ -15,13 +16,14 @@ namespace quorate::inline v1::backups {
 /// What a new cluster begins with.
 struct restored {
     snapshot_id from;  ///< the state, as the old cluster named it
-    log_id at;         ///< the same in the new one, after `skip_ahead`
+    log_id at;         ///< the same in the new one, which has skipped ahead
     cluster_id old_cluster;
     cluster_id new_cluster;
-    /// The quorum system that the restore has replaced, such as "majority of (1,2,3)".
+    /// The backup's quorum system, such as "majority of (1,2,3)".
     std::string old_quorum_system{};
     /// The payload of the backup's configuration entry (doc/formats/wire.md).
     shared_bytes old_configuration{};
+    codecs::unencoded<bool> is_pending{};  ///< the new cluster waits for its voters
 };
 
 /// What the report says, in lines for the operator.

@@ -26,7 +26,7 @@ template <class Quorum, class Terms>
 struct configurations {
     using configuration = membership::configuration<Quorum>;
 
-    static quorum_functions functions() { return {&bind, &encode_first}; }
+    static quorum_functions functions() { return {&bind, &encode_first, &fixed_voters}; }
     static std::optional<configuration> decode(bytes_view payload) {
         return membership::decode_configuration<Quorum>(payload, Terms::name);
     }
@@ -46,6 +46,10 @@ struct configurations {
         });
         out.has_target = c.target.has_value();
         out.joint_quorum = c.joint ? bytes_of(c.target->quorum) : byte_string{};
+        if (*c.current.sole_voter && !c.target)
+            out.joint_quorum = id_list::make(c.current.quorum.members())
+                                   ? bytes_of(c.current.quorum)
+                                   : byte_string(1);
         out.vacant->clear();
         for (node_id const id : c.current.voters())
             if (!c.current.find(id)) out.vacant->push_back(id);
@@ -54,7 +58,9 @@ struct configurations {
     }
 
     /// The membership that an order asks for; nothing if the quorum type cannot express it.
-    static std::optional<wanted_membership<Quorum>> wanted_by(order const& o, Quorum const& now) {
+    /// A pending group gets only the order that gives it its voters.
+    static std::optional<wanted_membership<Quorum>> wanted_by(order const& o, Quorum const& now,
+                                                              bool is_pending = false) {
         std::vector<wanted_member> members;
         std::vector<node_id> voters;
         for (auto const& s : o.seats) {
@@ -67,9 +73,11 @@ struct configurations {
         std::optional<Quorum> next{now};
         if (!std::ranges::is_permutation(voters, now.members()))
             next = o.from ? renamed(now, {&moved, 1}) : std::nullopt;
-        if (!next && quorums::is_majority(now)) next = quorums::majority_of(voters, now);
+        if (!next && (is_pending || quorums::is_majority(now)))
+            next = quorums::majority_of(voters, now);
         if (!next) return std::nullopt;
         wanted_membership<Quorum> wanted{std::move(members), std::move(*next), o.at};
+        if (is_pending) wanted.source = system_source::given;
         // The leader cannot ask the dead server whether it supports a witness in its place. All
         // programs with a catalog do, and the order names the store that the leader would ask for.
         wanted.force = o.from && std::ranges::any_of(o.seats, [&](seat const& s) {
@@ -83,6 +91,12 @@ private:
         reader in{bytes};
         auto q = quorums::decode_quorum<Quorum>(in);
         return in.done() ? q : std::nullopt;
+    }
+    static std::vector<node_id> fixed_voters(byte_string const& quorum) {
+        auto const q = from_bytes(quorum);
+        if (!q || quorums::is_majority(*q)) return {};
+        auto const& ids = q->members();
+        return {ids.begin(), ids.end()};
     }
     /// Precondition: `quorum` is not empty.
     static quorum_functions::predicate bind(byte_string const& quorum,

@@ -28,7 +28,7 @@ inline step conflict(seen_replica const& r) {
 inline std::vector<edit> record_as_live(group_view const& g, seen_replica const& r) {
     group_record live{group_state::live, group_record::base_of(g.group, r.cluster),
                       g.record ? g.record->replicas : 0};
-    if (g.all.known.set.keeps_replicas)
+    if (g.all.known.set.keeps_replicas && !r.is_pending())
         live.replicas = static_cast<std::uint32_t>(group_view::voters_in(r.seats));
     std::vector<edit> all;
     if (g.is(group_state::destroyed))

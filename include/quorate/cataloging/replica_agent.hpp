@@ -17,6 +17,7 @@
 #include <quorate/cataloging/messages.hpp>
 #include <quorate/cataloging/report_table.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/rule_keeper.hpp>
 #include <quorate/hosting/replica_set.hpp>
 #include <set>
 #include <utility>
@@ -290,7 +291,7 @@ private:
             return failure{errc::membership_changed, "the group's leader or members have changed"};
         auto const c = formats::decode(
             replicas_.image_of(o.group)->log.outline().configurations.back().payload.view());
-        auto wanted = formats::wanted_by(o, c->current.quorum);
+        auto wanted = formats::wanted_by(o, c->current.quorum, driver::is_pending(&*c));
         if (!wanted)
             return failure{
                 errc::configuration_invalid,

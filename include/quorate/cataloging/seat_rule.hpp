@@ -22,6 +22,8 @@ struct quorum_functions {
     /// Encodes a group's first configuration, or says why it is not lawful.
     failure (*encode_first)(std::vector<membership::member>, byte_string const& quorum,
                             membership::era, byte_string& out) = nullptr;
+    /// The voters of a pending system; empty if a majority of any hosts may take its place.
+    std::vector<node_id> (*fixed_voters)(byte_string const& quorum) = nullptr;
 };
 
 /// A group's quorum system, as a rule for membership/failure_margin.hpp. A slot is a position in
@@ -49,7 +51,7 @@ public:
     seat_rule(quorum_functions const& functions, replica_report const& r)
         : seat_rule{functions, r.seats, r.quorum} {
         votes_ += r.vacant->size();
-        if (r.joint_quorum->empty()) return;
+        if (!r.has_target || r.joint_quorum->empty()) return;
         target_ = functions.bind(r.joint_quorum, ids_of(r.seats));
         target_members_ = select(r.seats, [](seat const& s) { return !s.leaves; });
     }

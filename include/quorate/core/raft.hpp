@@ -71,6 +71,9 @@ struct start_state {
     log_index held{};
     /// An entry that an earlier run knew to be committed; none if the log does not keep that.
     log_index commit{};
+    /// The log ends with the entry of a recovery, so all of it counts as committed. The node does
+    /// not campaign before `raft::skip_to`.
+    bool awaits_skip = false;
 
     log_index applied() const { return held ? held : std::max(base.index, snapshot.at.index); }
 };
@@ -106,6 +109,8 @@ public:
         s_.snapshot = from.snapshot;
         s_.applied = from.applied();
         s_.commit = std::max({from.base.index, from.snapshot.at.index, s_.applied});
+        s_.awaits_skip = from.awaits_skip;
+        if (from.awaits_skip) s_.commit = from.last;
         s_.stored_commit = std::min(from.commit, from.last);
         s_.stored = {from.last, {{}, from.last}};
         s_.random = seed;
@@ -545,6 +550,21 @@ public:
         assert(s_.commit < what.at.index && !s_.log.holds(what.at));
         learn_term(s_, what.at.term, out);
         replace_log(s_, what, std::move(there), out);
+    }
+
+    /// See `start_state::awaits_skip`.
+    bool awaits_skip() const { return s_.awaits_skip; }
+    /// Continues the log after a durable snapshot of this node's whole log, which was saved under a
+    /// later index (rule: successors-skip-ahead). Precondition: `awaits_skip()`.
+    void skip_to(snapshot_id const& what, std::vector<logged_configuration<Quorum>> there,
+                 instant now, effects& out) {
+        checked_step const step{s_};
+        assert(s_.awaits_skip && s_.log.last_index() < what.at.index);
+        s_.now = now;
+        s_.awaits_skip = false;
+        end_rest(s_);
+        replace_log(s_, what, std::move(there), out);
+        reset_election_timer(s_);
     }
 
     /// Enters a term that another member has entered, if it is higher.

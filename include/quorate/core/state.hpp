@@ -271,6 +271,7 @@ struct state {
     log_index applied;               ///< how far the machine of this node has come
     messages::state_report saved;    ///< what the machine has saved last, for the leader
     bool declines = false;           ///< see raft::decline_office()
+    bool awaits_skip = false;        ///< see start_state
     bool is_full = false;  ///< of a follower: its disk is full, so its leader may hold entries back
     /// A committed entry at which this node was no member, as a voter said or as it knew as the
     /// leader. A leader's message clears it, because leaders send only to members.
@@ -363,7 +364,7 @@ struct state {
     /// removed, and there must be a next term. Who may not campaign asks all the same: it hears if
     /// it was removed (rule: removed-node-is-told).
     bool may_ask() const {
-        if (is_removed()) return false;
+        if (is_removed() || awaits_skip) return false;
         // Compaction may have dropped all configurations that had this node.
         return number ? next_term() <= term_max : joined && joined < voters_from;
     }

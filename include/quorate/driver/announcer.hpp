@@ -236,6 +236,18 @@ public:
         board_.set(&node_status::certificate, own);
         if (is_news) notice(own.warning.empty() ? "this node has a new certificate" : own.warning);
     }
+    /// Why the cluster serves no clients; empty once it does. A host has too many groups to log.
+    [[gnu::cold]] void show_pending(std::string text, bool is_logged) {
+        if (auto const& before = board_.now().pending; before && *before == text) return;
+        if (is_logged && !text.empty()) warn(text);
+        else if (is_logged) {
+            tell(events::notice{"the cluster now serves clients", events::severity::info});
+            board_.set(&node_status::text, std::string{});
+        }
+        core::on_demand<std::string> shown;
+        if (!text.empty()) shown.get_or_make(std::move(text));
+        board_.set(&node_status::pending, std::move(shown));
+    }
     bool is_damaged() const { return board_.now().damage.has_value(); }
     /// The state machine has begun to report this damage, or has stopped if `text` is empty.
     [[gnu::cold]] void show_damage(std::string text) {

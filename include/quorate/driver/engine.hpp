@@ -410,6 +410,10 @@ QUORATE_OF_ENGINE std::optional<typename Policies::blocking_executor> engine<Pol
     return static_cast<running_engine<Policies> const*>(this)->options_.disk;
 }
 template <class Policies>
+QUORATE_OF_ENGINE auto engine<Policies>::rule() const -> ruling::shared_rule<quorum> {
+    return static_cast<running_engine<Policies> const*>(this)->options_.rule;
+}
+template <class Policies>
 QUORATE_OF_ENGINE group_id engine<Policies>::group() const {
     [[maybe_unused]] auto const& o = static_cast<running_engine<Policies> const*>(this)->options_;
     if constexpr (requires { group_id{o.transport.group}; }) return group_id{o.transport.group};

@@ -10,6 +10,8 @@
 #include <quorate/core/log_view.hpp>
 #include <quorate/core/rules.hpp>
 #include <quorate/driver/entry_batch.hpp>
+#include <quorate/driver/index_skip.hpp>
+#include <quorate/driver/lone_start.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
@@ -84,46 +86,55 @@ std::string problem_of(Quorum const& q) {
     return membership::check_round_trip<Terms>(q);
 }
 
-/// Says why a node must not start a cluster with this quorum system; empty if it may. A type that
-/// lacks a value with one member is given as its default value, or as any other value if it is the
-/// program's own.
+/// Says why a node must not start a cluster in this way; empty if it may.
 template <class Terms, class Quorum>
-std::string refuse_alone(Quorum const& alone, node_id id) {
-    auto const count = std::ranges::size(alone.members());
+std::string refuse_alone(lone_start<Quorum> const& start, node_id id) {
+    if (skip_time_max <= start.now) return "this machine's clock is decades ahead; correct it";
+    auto const count = std::ranges::size(start.alone.members());
     bool const is_placeholder = quorums::is_shipped<Quorum> ? count == 0 : count != 1;
     if (is_placeholder && !std::constructible_from<Quorum, majority>) return "";
-    if (count != 1 || *alone.members().begin() != id)
+    if (count != 1 || *start.alone.members().begin() != id)
         return codecs::concat({"give a quorum system whose only member is node ", id.value});
-    return problem_of<Terms>(alone);
+    return problem_of<Terms>(start.alone);
 }
 
-/// The first configuration of a restored or recovered cluster, whose only member is `self`. If
-/// `alone` has not just that member, `self` votes alone. The pending system is then that of the
-/// configuration entry `former`, or else `alone`, if a node may decide by either
-/// (rule: any-type-can-start-again). Precondition: `refuse_alone` has no objection.
+/// The first configuration of a restored or recovered cluster, whose only member is `self`. If it
+/// is pending, it awaits the system of the configuration entry `former`, or else `start.alone`, if
+/// a node may decide by either (rule: any-type-can-start-again).
+/// Precondition: `refuse_alone` has no objection.
 template <class Terms, class Quorum>
 [[gnu::cold]] membership::configuration<Quorum> lone_configuration(membership::member const& self,
-                                                                   Quorum const& alone,
+                                                                   lone_start<Quorum> const& start,
                                                                    bytes_view former,
                                                                    member_number next_number,
                                                                    membership::era era) {
-    assert(refuse_alone<Terms>(alone, self.who.id).empty());
-    membership::configuration<Quorum> c{{alone, {self}}, std::nullopt, next_number, false, era};
-    if (std::ranges::size(alone.members()) != 1) {
+    assert(refuse_alone<Terms>(start, self.who.id).empty());
+    if (start.enables_zones && era.level != 0) era.level |= levels::with_zones;
+    membership::configuration<Quorum> c{
+        {start.alone, {self}}, std::nullopt, next_number, false, era};
+    auto old = membership::quorum_system_in<Quorum>(former);
+    if (old && !problem_of<Terms>(*old).empty()) old.reset();
+    bool const had_one = old && std::ranges::size(old->members()) == 1;
+    bool const waits = start.awaits == awaits_voters::always ||
+                       (start.awaits == awaits_voters::if_there_were_several && !had_one);
+    bool const has_value = std::ranges::size(start.alone.members()) == 1;
+    if (!waits && !has_value && had_one && *old->members().begin() == self.who.id) {
+        c.current.quorum = std::move(*old);
+    } else if (waits || !has_value) {
         c.current.sole_voter = self.who.id;
-        auto old = membership::quorum_system_in<Quorum>(former);
-        if (old && problem_of<Terms>(*old).empty()) c.current.quorum = std::move(*old);
-        else if (!problem_of<Terms>(alone).empty()) c.current.quorum = Quorum{};
+        if (had_one && start.instead_of_one) old = start.instead_of_one;
+        if (old) c.current.quorum = std::move(*old);
+        else if (has_value || !problem_of<Terms>(start.alone).empty()) c.current.quorum = Quorum{};
     }
     membership::record_rule<Terms>(c);
     return c;
 }
 
-/// Plans how the node of this log becomes the only member, with `alone` as its quorum system. A
+/// Plans how the node of this log becomes the only member. A
 /// failure (configuration_invalid) says why it must not. Only computes: nothing is written.
 template <class Terms, class Quorum>
 std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log,
-                                                        Quorum const& alone) {
+                                                        lone_start<Quorum> const& start) {
     lone_survivor<Quorum> s;
     auto const refuse = [&](std::string const& why) {
         return std::pair{std::move(s), failure{errc::configuration_invalid, "recover: " + why}};
@@ -151,21 +162,24 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
         return refuse(name + " is already a quorum by itself, with " +
                       membership::to_text(newest->value) +
                       ": no quorum is lost, so start it normally");
-    if (auto const why = refuse_alone<Terms>(alone, self.id); !why.empty()) return refuse(why);
+    if (auto const why = refuse_alone<Terms>(start, self.id); !why.empty()) return refuse(why);
 
     if (log.ballot.term < history.last_id().term)
         return refuse("the log has entries of term " +
                       std::to_string(history.last_id().term.value) +
                       ", but the node is only in term " + std::to_string(log.ballot.term.value) +
                       ": its data is damaged; recover from another member");
-    auto const own_term = Terms::next(log.ballot.term, own->number);
+    // The lost members may have reached later terms (rule: successors-skip-ahead).
+    auto used = log.ballot.term;
+    if (used.value < term_max.value / 2) used = term_scale::of<Terms>().after(used, start.now);
+    auto const own_term = Terms::next(used, own->number);
     // It writes in this term, and campaigns in the one after it.
     if (term_max < Terms::next(own_term, own->number))
         return refuse("the term cannot exceed " + std::to_string(log.ballot.term.value) +
                       ", so this node could not be elected; recover from another member");
 
     // The cluster gets a new UUID from who writes this.
-    s.next = lone_configuration<Terms>({self, own->address, own->number, {}}, alone,
+    s.next = lone_configuration<Terms>({self, own->address, own->number, {}}, start,
                                        log.configurations.back().payload.view(),
                                        newest->value.next_number, newest->value.era);
     s.ballot = {own_term, self};

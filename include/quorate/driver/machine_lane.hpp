@@ -186,17 +186,22 @@ public:
     void replace(log_index at, log_past const& past) {
         assert(!busy_);
         hosted_.replace();
+        skip_to(at);
+        past_ = past;
+        point_ = never;
+        awaits_state_ = traits().loads_in_place;
+        tell_level();
+    }
+    /// The machine's state counts as that after `at`. Precondition: not busy.
+    void skip_to(log_index at) {
+        assert(!busy_);
         cursor_.restart_at(at);
         time_.on_loaded(at);
-        past_ = past;
         if (turn_) {
             turn_->is_reset_next = false;
             turn_->entries = {};
         }
-        point_ = never;
         read_.reset();
-        awaits_state_ = traits().loads_in_place;
-        tell_level();
     }
 
     /// Makes the next turn. False if nothing is due, or a turn is in flight. `has_callers`: writes

@@ -88,8 +88,8 @@ inline std::string alternatives_text(std::vector<std::vector<node_id>> const& se
 /// `plan_survival`, whose report also says whether all writes can be kept.
 template <class Terms, class Quorum>
 std::pair<lone_survivor<Quorum>, failure> plan_recovery(recovered_log const& log,
-                                                        Quorum const& alone) {
-    auto planned = driver::plan_survival<Terms>(log, alone);
+                                                        lone_start<Quorum> const& start) {
+    auto planned = driver::plan_survival<Terms>(log, start);
     if (planned.second) return planned;
     auto& report = planned.first.report;
     failure none;  // plan_survival has decoded them

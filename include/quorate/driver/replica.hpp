@@ -25,6 +25,7 @@
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/pump.hpp>
+#include <quorate/driver/rule_keeper.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
 #include <quorate/driver/storage_check.hpp>
 #include <quorate/driver/store_lane.hpp>
@@ -73,7 +74,7 @@ public:
           says_{options.observer, options.id},
           machine_{std::move(machine), disk_, options},
           types_{make_type_record<Policies>(options, machine_.traits())},
-          waiters_{network_, disk_, machine_, options},
+          waiters_{network_, disk_, machine_, options, says_.board().now()},
           pump_{network_, disk_, waiters_, options},
           admin_{pump_, network_, machine_.traits(), options},
           snapshots_{pump_, network_, says_, options, machine_},
@@ -437,6 +438,11 @@ private:
     }
     void finish() {
         if (!is_open()) return;
+        if constexpr (!is_hosted<Policies>)
+            if (options_.rule) {
+                conductor_.check_zone();
+                if (conductor_.runs() && pump_.works()) admin_.open_if_due();
+            }
         if (pump_.bad()) return conductor_.stop_for_failure();
         if (!is_routine() || quorums::lease_holder<quorum>) admin_.settle();
         if (conductor_.stop_if_handed_over() || !pump_.raft()) return upkeep_.request();
@@ -512,6 +518,8 @@ private:
             view.level = machine_.traits().usable(pump_.raft()->configuration()->era.level);
             view.refuses_all = waiters_.pressure(pump_) == write_pressure::all;
         } else view.refuses_all = waiters_.disk_level_of(options_.id) == disk_level::exhausted;
+        // Nobody could renew a lease (rule: outages-stop-the-time).
+        if (driver::is_pending(pump_.raft()->configuration())) view.refuses_all = true;
         if (auto const warning = machine_.time().end_batch(view); !warning.empty())
             says_.notice(std::string{warning});
     }
@@ -537,6 +545,7 @@ private:
         }
         machine_.run();
         end_turn();
+        if (pump_.raft()->awaits_skip()) return true;
         // A lazy follower applies as it begins to rest, and then gets no batch for a long time.
         if constexpr (can_rest<Policies>)
             if (is_idle() && upkeep_.is_due(handled_bytes())) return true;

@@ -8,6 +8,7 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/affiliation.hpp>
 #include <quorate/driver/rule_guard.hpp>
+#include <quorate/driver/rule_keeper.hpp>
 #include <quorate/driver/type_record.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
@@ -80,11 +81,20 @@ template <class Rules, class Types>
     return bad;
 }
 
-/// Both of the above, for a program that has stopped.
+/// Both of the above, for a program that has stopped. It also fails for a pending cluster, which
+/// quorate 0.4 serves and this release does not.
 template <class Rules, class Types>
 failure rehearse_rules(recovered_log const& log, Types& types) {
     auto bad = read_rules<Rules>(types, log.identity.store);
-    return bad ? bad : check_stored_rules<Rules>(log, types);
+    if (!bad) bad = check_stored_rules<Rules>(log, types);
+    if (bad || log.configurations.empty()) return bad;
+    auto const c = membership::decode_configuration<typename Rules::quorum>(
+        log.configurations.back().payload.view(), Rules::terms::name);
+    if (!c || !driver::is_pending(&*c)) return {};
+    return {errc::voters_pending,
+            codecs::concat({"node ", c->current.sole_voter->value,
+                            " votes alone, so this program would serve no clients; first add the "
+                            "cluster's voters, or order another quorum system"})};
 }
 
 /// Takes note of the core's newest configuration. True if `types.write()` must follow.

@@ -67,7 +67,7 @@ template <class Policies>
 template <class Policies>
 [[gnu::abi_tag("if_undefined_include_group_recovery_hpp")]] auto recover_groups(
     host_options<Policies>& o, std::vector<group_id> const& groups,
-    quorum_of<Policies> const& alone, bool writes)
+    driver::lone_start<quorum_of<Policies>> const& start, bool writes)
     -> std::pair<std::map<group_id, lost_quorum_report>, failure> {
     using terms = typename Policies::terms;
     stopped_log<Policies> log{o};
@@ -77,7 +77,9 @@ template <class Policies>
         auto const image = log.find(group);
         if (!image)
             return {errc::wrong_group, "this host has no replica of the group; check its number"};
-        auto [survivor, refused] = driver::plan_recovery<terms>(log.contents_of(*image), alone);
+        auto own = start;
+        if (group == log.catalog()) own.awaits = driver::awaits_voters::never;
+        auto [survivor, refused] = driver::plan_recovery<terms>(log.contents_of(*image), own);
         auto store = log.store_of(group);
         if (!refused && writes) {
             auto const fresh = membership::successor_of(survivor.report.old_cluster,

@@ -4,6 +4,7 @@
 #define QUORATE_HOSTING_LOST_GROUPS_HPP
 
 #include <map>
+#include <quorate/driver/lone_start.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/node/lost_quorum_report.hpp>
@@ -39,7 +40,8 @@ template <class Policies>
 template <class Policies>
 [[gnu::abi_tag("if_undefined_include_group_recovery_hpp")]] auto recover_groups(
     host_options<Policies>& o, std::vector<group_id> const& groups,
-    quorum_of<Policies> const& alone, bool writes) -> std::pair<lost_groups_report, failure>;
+    driver::lone_start<quorum_of<Policies>> const& start, bool writes)
+    -> std::pair<lost_groups_report, failure>;
 
 }  // namespace quorate::inline v1::hosting
 
@@ -72,19 +74,36 @@ std::pair<std::vector<group_id>, failure> find_lost_groups(host_options<Policies
 /// A witness is always refused, but its reports show how far the groups' logs went.
 template <class Policies>
 std::pair<lost_groups_report, failure> look_at_lost_groups(host_options<Policies> options,
+                                                           std::vector<group_id> const& groups) {
+    using start = driver::lone_start<quorum_of<Policies>>;
+    return hosting::recover_groups(
+        options, groups, start::awaiting(options.id, driver::awaits_voters::always), false);
+}
+/// The same for the recovery that orders the system `alone`.
+template <class Policies>
+std::pair<lost_groups_report, failure> look_at_lost_groups(host_options<Policies> options,
                                                            std::vector<group_id> const& groups,
                                                            quorum_of<Policies> const& alone) {
     return hosting::recover_groups(options, groups, alone, false);
 }
 
 /// Makes this host the only member of each of these groups, as `recover_from_lost_quorum` does for
-/// a node: committed writes may be lost, and each group gets a new cluster UUID. `alone` is a
-/// quorum system of this host only. Its other groups stay as they are. Another host must
+/// a node: committed writes may be lost, and each group gets a new cluster UUID. They are
+/// pending like restored ones, and the host's other groups stay as they are. Another host must
 /// `async_drop` its old replica before it can be added again.
 ///
 /// Further errors, whose text names the group: wrong_group, configuration_invalid (why it must not
 /// be done). After store_io or store_full some groups may have been written: call
 /// `find_lost_groups`, and recover those. After any other error nothing was written.
+template <class Policies>
+std::pair<lost_groups_report, failure> recover_lost_groups(host_options<Policies> options,
+                                                           std::vector<group_id> const& groups) {
+    using start = driver::lone_start<quorum_of<Policies>>;
+    return hosting::recover_groups(
+        options, groups, start::awaiting(options.id, driver::awaits_voters::always), true);
+}
+/// The same, but it orders `alone`, a quorum system of this host only, so each group serves from
+/// one disk.
 template <class Policies>
 std::pair<lost_groups_report, failure> recover_lost_groups(host_options<Policies> options,
                                                            std::vector<group_id> const& groups,

@@ -63,9 +63,8 @@ struct electorate {
     /// See also `lender_of`.
     std::vector<placement> placements{};
     bool autopilot_paused = false;
-    /// Set after a restore or a recovery, if the quorum type has no value with one member. This
-    /// member then decides alone, and `quorum` is only pending: it is the system that takes effect
-    /// once its voters are members, or a default value if none is known.
+    /// Set while the cluster is pending, and serves no clients. This member then decides alone.
+    /// `quorum` names the awaited voters, or is a default value if none are known.
     codecs::unencoded<node_id> sole_voter{};
     /// What `quorum` answered in the program that stored it; 0 if that is not recorded. See
     /// rule_check.hpp.

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/added_fields.hpp>
+#include <quorate/core/on_demand.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/time.hpp>
@@ -38,6 +39,17 @@ struct wanted_member {
     std::optional<bool> spare{};
 };
 
+/// What the quorum system of a change means (doc/membership.md).
+enum class system_source : std::uint8_t {
+    /// Another system than the stored one is an order. The stored one is kept to the rule, and a
+    /// pending one takes effect once its voters are members.
+    automatic,
+    given,    ///< it is an order, even if it equals the stored or pending one
+    rule,     ///< it only names the voters, and `node_options::rule` gives the system
+    derived,  ///< like `rule` while the cluster follows its rule, and otherwise an order
+    pending,  ///< a pending cluster stays pending
+};
+
 /// The membership that is wanted, as a whole: a member that is not listed leaves. A member that
 /// does not vote in `quorum` is a learner.
 template <class Quorum>
@@ -65,6 +77,8 @@ struct wanted_membership {
     /// For the autopilot: the votes that it will give back. A change that leaves this empty keeps
     /// them, unless it changes the quorum system or its voters.
     codecs::field_of_0_3<std::vector<membership::lent_vote>> lent_votes{};
+    /// Whether `quorum` is an order, or gives way to the node's rule.
+    codecs::unencoded<system_source> source{};
 };
 
 /// How a change of the membership ended, or why there was none.
@@ -162,6 +176,8 @@ struct membership_report {
     term last_term{};  ///< of the entry at `last_index`; the two tell whose log is newer
     /// The members that were removed or replaced, as far back as this node's log reaches.
     codecs::unencoded<std::vector<member_id>> former_members{};
+    /// Who decided before the present quorum system did, if this node's log still has that.
+    codecs::unencoded<core::on_demand<membership::electorate<Quorum>>> former_voters{};
 
     /// The membership as it is, to be altered and asked for. It is based on this report, so the
     /// change is refused if another one comes first.

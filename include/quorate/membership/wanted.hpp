@@ -44,7 +44,10 @@ template <class Quorum, class StoreOf>
                              m.priority});
     }
     std::ranges::sort(e.members, {}, [](member const& m) { return m.who.id; });
-    if (*now.current.sole_voter && w.quorum == now.current.quorum) {
+    if (*w.source == system_source::pending) {
+        e.sole_voter = now.current.sole_voter;
+    } else if (*now.current.sole_voter && w.quorum == now.current.quorum &&
+               *w.source != system_source::given) {
         auto const seats = id_list::make(e.quorum.members());
         if (!seats || e.held() != seats->all()) e.sole_voter = now.current.sole_voter;
     }
@@ -107,21 +110,31 @@ template <class Quorum>
     return {};
 }
 
-/// The steps that the wanted change would take, or why it would be refused: to look before asking
-/// for it. Appends and sends nothing. A new node has not told its store yet, so a made-up one
-/// stands for it. Errors: change_in_progress, configuration_invalid.
-template <term_policy Terms, class Quorum>
-std::variant<plan<Quorum>, failure> make_plan(membership_report<Quorum> const& now,
-                                              wanted_membership<Quorum> const& wanted) {
+/// `make_plan`, where `adjust(electorate&)` may first change or refuse the wanted electorate.
+template <term_policy Terms, class Quorum, class Adjust>
+std::variant<plan<Quorum>, failure> make_adjusted_plan(membership_report<Quorum> const& now,
+                                                       wanted_membership<Quorum> const& wanted,
+                                                       Adjust adjust) {
     if (now.configuration.target)
         return failure{errc::change_in_progress,
                        "another membership change is in progress; wait for it to finish"};
-    auto const next = name_stores(wanted, now.configuration, [&](node_id id) {
+    auto next = name_stores(wanted, now.configuration, [&](node_id id) {
         bool const witness = std::ranges::find(wanted.members, id, &wanted_member::id)->witness;
         return std::optional{incarnation{witness ? witness_mark : 1, id.value}};
     });
     if (auto bad = check_roles(wanted, next)) return bad;
+    if (failure bad = adjust(next)) return bad;
     return make_plan<Terms>(now.configuration, next, era{{1, 1}, wanted.level});
+}
+
+/// The steps that the wanted change would take, or why it would be refused: to look before asking
+/// for it. Appends and sends nothing. A new node has not told its store yet, so a made-up one
+/// stands for it. It does not know `node_options::rule`. Errors: change_in_progress,
+/// configuration_invalid.
+template <term_policy Terms, class Quorum>
+std::variant<plan<Quorum>, failure> make_plan(membership_report<Quorum> const& now,
+                                              wanted_membership<Quorum> const& wanted) {
+    return membership::make_adjusted_plan<Terms>(now, wanted, [](auto&) { return failure{}; });
 }
 
 }  // namespace quorate::inline v1::membership

@@ -3,6 +3,8 @@
 #ifndef QUORATE_NODE_LOST_QUORUM_HPP
 #define QUORATE_NODE_LOST_QUORUM_HPP
 
+#include <optional>
+#include <quorate/driver/lone_start.hpp>
 #include <quorate/driver/recovery_plan.hpp>
 #include <quorate/driver/stage_survival.hpp>
 #include <quorate/driver/store_lane.hpp>
@@ -14,6 +16,32 @@
 #include <quorate/quorums/other_kind.hpp>
 #include <quorate/types.hpp>
 #include <utility>
+
+namespace quorate::inline v1::driver {
+
+/// Plans a recovery, and writes it if there is a `fresh` UUID. See `recover_from_lost_quorum`.
+template <class Policies>
+std::pair<lost_quorum_report, failure> recover_store(
+    typename Policies::log_store::options const& options, node_id id,
+    lone_start<quorum_of<Policies>> const& start, std::optional<cluster_id> fresh) {
+    if (fresh && !*fresh)
+        return {{},
+                {errc::configuration_invalid,
+                 "recover: the cluster UUID is zero; pass a new random one"}};
+    typename Policies::log_store store{options};
+    auto [log, bad] = store.open({open_mode::must_exist, id, {}});
+    if (bad) return {{}, std::move(bad)};
+    auto [survivor, refused] = driver::plan_recovery<typename Policies::terms>(log, start);
+    if (!refused && fresh)
+        refused = driver::stage_survival<typename Policies::terms>(store, survivor, *fresh);
+    if (refused || !fresh) {
+        store.close();
+        return {std::move(survivor.report), std::move(refused)};
+    }
+    return {std::move(survivor.report), driver::sync_and_close(store)};
+}
+
+}  // namespace quorate::inline v1::driver
 
 /// The last resort: so many nodes are gone for good that no quorum is left, and one survivor goes
 /// on alone.
@@ -36,44 +64,41 @@ namespace quorate::inline v1 {
 /// Blocks the calling thread. Errors: configuration_invalid (why it must not be done), store_*.
 template <class Policies>
 std::pair<lost_quorum_report, failure> look_at_lost_quorum(
+    typename Policies::log_store::options const& options, node_id id) {
+    using start = driver::lone_start<quorum_of<Policies>>;
+    return driver::recover_store<Policies>(
+        options, id, start::awaiting(id, driver::awaits_voters::always), std::nullopt);
+}
+/// The same for the recovery that orders the system `alone`.
+template <class Policies>
+std::pair<lost_quorum_report, failure> look_at_lost_quorum(
     typename Policies::log_store::options const& options, node_id id,
     quorum_of<Policies> const& alone) {
-    typename Policies::log_store store{options};
-    auto [log, bad] = store.open({open_mode::must_exist, id, {}});
-    if (bad) return {{}, std::move(bad)};
-    auto [survivor, refused] = driver::plan_recovery<typename Policies::terms>(log, alone);
-    store.close();
-    return {std::move(survivor.report), std::move(refused)};
+    return driver::recover_store<Policies>(options, id, alone, std::nullopt);
 }
 
 /// Makes the node of this store the only member, and gives its cluster the UUID `fresh`, which must
-/// not be the old one. `alone` is a quorum system of this node only. If the type has no such value,
-/// pass a default one: the node then votes alone, until a membership change has added all voters of
-/// the old system, or names another system. Precondition: no process has the store open.
+/// not be the old one. The cluster is pending until all former voters are members again, or a
+/// change orders another system. At its next start, the node saves a snapshot before it leads, and
+/// continues at higher indexes. Precondition: no process has the store open.
 ///
 /// Blocks the calling thread. Errors: configuration_invalid (why it must not be done), store_*.
 /// After store_io or store_full a part may have been written: try again, with another `fresh`.
 /// After any other error nothing was written.
 template <class Policies>
 std::pair<lost_quorum_report, failure> recover_from_lost_quorum(
+    typename Policies::log_store::options const& options, node_id id, cluster_id fresh) {
+    using start = driver::lone_start<quorum_of<Policies>>;
+    return driver::recover_store<Policies>(
+        options, id, start::awaiting(id, driver::awaits_voters::always), fresh);
+}
+/// The same, but it orders `alone`, a quorum system of this node only, so the cluster serves from
+/// one disk. A default value of a type that has no such system leaves it pending.
+template <class Policies>
+std::pair<lost_quorum_report, failure> recover_from_lost_quorum(
     typename Policies::log_store::options const& options, node_id id,
     quorum_of<Policies> const& alone, cluster_id fresh) {
-    if (!fresh)
-        return {{},
-                {errc::configuration_invalid,
-                 "recover: the cluster UUID is zero; pass a new random one"}};
-    typename Policies::log_store store{options};
-    auto [log, bad] = store.open({open_mode::must_exist, id, {}});
-    if (bad) return {{}, std::move(bad)};
-    auto [survivor, refused] = driver::plan_recovery<typename Policies::terms>(log, alone);
-    auto& report = survivor.report;
-    if (!refused)
-        refused = driver::stage_survival<typename Policies::terms>(store, survivor, fresh);
-    if (refused) {
-        store.close();
-        return {std::move(report), std::move(refused)};
-    }
-    return {std::move(report), driver::sync_and_close(store)};
+    return driver::recover_store<Policies>(options, id, alone, fresh);
 }
 
 /// A value of another quorum type: these do not compile, and say what to do.

@@ -15,9 +15,8 @@ namespace quorate::inline v1 {
 ///
 /// - A command that names `term` is refused by a machine that compares it with the term of the
 ///   command's own entry (placing_machine). It was forwarded to a later leader otherwise.
-/// - Whoever else is told `fence` refuses one that is lower than another that it has seen of the
-///   same cluster. A restored cluster has another UUID, and repeats indexes and terms unless the
-///   restore skips ahead (backups::restore_options).
+/// - Whoever else is told `fence` refuses one whose index is lower than another that it has seen.
+///   A restored or recovered cluster has another UUID, and continues at higher indexes and terms.
 struct office {
     quorate::term term;
     log_position fence;
@@ -28,9 +27,11 @@ namespace until {
 
 /// This node leads, and has applied all that was committed before. `leading` holds sooner: a job
 /// that an earlier leader has done, and that is not applied here yet, would be done again
-/// (rule: office-begins-with-all-applied).
-inline constexpr condition in_office{
-    [](node_status const& s, std::uint64_t) { return s.is_leader() && s.office_began; }, 0, false};
+/// (rule: office-begins-with-all-applied). It does not hold while the cluster is pending.
+inline constexpr condition in_office{[](node_status const& s, std::uint64_t) {
+                                         return s.is_leader() && s.office_began && !s.pending;
+                                     },
+                                     0, false};
 /// The office is over, as soon as this node knows it: it need not know who leads next.
 constexpr condition over(office const& o) {
     return {[](node_status const& s, std::uint64_t term) {

@@ -13,6 +13,8 @@
 #include <quorate/fwd.hpp>
 #include <quorate/node/announced_address.hpp>
 #include <quorate/node/check_policies.hpp>
+#include <quorate/node/quorum_of.hpp>
+#include <quorate/node/rule.hpp>
 #include <quorate/options.hpp>
 #include <quorate/options_of.hpp>
 #include <quorate/time.hpp>
@@ -111,7 +113,8 @@ struct node_options {
     /// itself. Then `async_bootstrap` with this node alone begins at once. Otherwise it first
     /// listens for three times the transport's longest pause between two dials (`backoff_max`, if
     /// its options have one): if this node was a member of a cluster and lost its disk, others will
-    /// call it.
+    /// call it. A node that has bootstrapped with this option, and leads, refuses a change after
+    /// which the other voters are a quorum: restart it without the option first.
     bool nobody_else = false;
     /// Where clients reach this program, as "host:port" in at most 255 bytes of printable ASCII.
     /// The node announces it to its peers, and does not listen there. If the host is missing
@@ -153,6 +156,14 @@ struct node_options {
     /// The average rate at which a `self_checking_machine` reads its storage. It pauses for an hour
     /// after each pass. 0: no checks.
     std::uint64_t check_bytes_per_second = 1U << 20U;
+    /// The quorum rule, as one function or `{commits, elects}` like those of `rule_of`. It gives
+    /// the system of a new, restored or recovered cluster, and of each change that orders no other
+    /// (`system_source`). Give all nodes the same. It needs `<quorate/rule_policies.hpp>`, and a
+    /// quorum type like that of `rule_policies`.
+    ///
+    /// The functions are copied, and must depend only on their argument. They are called on the
+    /// node's executor, one call at a time. If one throws, the rule has no value for those voters.
+    ruling::rule_option<quorum_of<Policies>, typename Policies::terms> rule{};
 };
 
 /// A failure (option_invalid) that names the option which is out of its bounds, or success. The

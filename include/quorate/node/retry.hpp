@@ -58,6 +58,7 @@ inline std::optional<duration> pause_before_retry(error_code const& why,
         case errc::transfer_in_progress:
         case errc::leader_not_ready:
         case errc::no_configuration:
+        case errc::voters_pending:
         case errc::change_in_progress: return growing(std::chrono::milliseconds{50});
         // The leader may just have died. The node then holds the retry until there is a new one.
         case errc::outcome_unknown:

@@ -149,6 +149,9 @@ struct node_status {
     /// The members that this node cannot connect to: they are down or cut off, or one side refuses
     /// the other. Empty for a host's replica; see `host_status::links`.
     std::vector<node_id> missing_links{};
+    /// Set while the cluster rejects clients with voters_pending: what it waits for, and how to
+    /// accept less. Use it like a `std::optional`.
+    core::on_demand<std::string> pending{};
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

@@ -230,6 +230,10 @@ inline void put_node(exposition& out, node_status const& now) {
               "1 if the node leads, and relies on a witness for its writes, as it briefly does "
               "after each election.",
               now.exposed);
+    out.gauge("quorate_voters_pending",
+              "1 if the cluster serves no clients, because it lacks its voters, or its rule has no "
+              "value for them.",
+              now.pending.has_value());
     out.gauge("quorate_failed", "1 if the node stopped because of an error.", bool{now.failure});
     out.gauge("quorate_removed", "1 if the node was removed from its cluster.", now.removed);
     out.gauge("quorate_repairs", "1 while the node repairs its damaged log and cannot vote.",

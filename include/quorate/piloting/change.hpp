@@ -23,6 +23,7 @@ struct change {
     std::vector<membership::lent_vote> lent_votes{};  ///< all of them afterwards, if seats move
     std::string system{};                             ///< see `voter_set::encoded`
     bool needs_warning = false;
+    system_source source{};
 
     /// Precondition: the ID is a member's.
     wanted_member& member(node_id id) {

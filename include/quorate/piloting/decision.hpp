@@ -87,6 +87,7 @@ inline std::optional<change> move_seats(situation const& s, autopilot_options co
     if (c.action == autopilot_action::spread && has_broken_link(best)) return std::nullopt;
     if (auto ruled = s.rule ? ruled_seating_of(s, best) : std::nullopt)
         c.system = std::move(ruled->encoded);
+    c.source = system_source::derived;
     c.lent_votes = lent_votes_after(now, best);
     auto const zones_in = [&](seating const& all) {
         return zone_copies(quorum_with(s, all), all, all, 2).while_protected;
@@ -96,8 +97,8 @@ inline std::optional<change> move_seats(situation const& s, autopilot_options co
     return c;
 }
 
-/// The quorum system stays, because a mistyped zone could weaken a rule. The servers then report
-/// that the system differs from the rule.
+/// A voter's first zone may leave the rule without a value. The system then stays, and the servers
+/// report that it differs from the rule.
 inline std::optional<change> store_zones(situation const& s) {
     auto c = begin_change(s, autopilot_action::store_zones, "");
     for (server const& m : s.servers) {
@@ -109,15 +110,17 @@ inline std::optional<change> store_zones(situation const& s) {
         c.relies_on.push_back(m.id);
     }
     if (c.reason.empty()) return std::nullopt;
+    if (s.rule && !s.is_pending && !s.rule(voters_after(s, c, s.quorum.seats)))
+        c.source = system_source::given;
     return c;
 }
 
 inline std::optional<change> admit(situation const& s, autopilot_options const& o) {
     for (server const& a : s.servers) {
-        if (a.role != server_role::applicant || a.since < o.stable_after ||
+        if (a.role != server_role::applicant || (a.since < o.stable_after && !s.is_pending) ||
             a.retry_in != duration{} || !why_not_admitted(s, o, a).empty())
             continue;
-        bool const will_vote = completes_pending_system(s, a.id);
+        bool const will_vote = completes_pending_system(s, a.id) && !owed_voters(s, o);
         bool const is_spare = !will_vote && !returns_as_learner(s, a.id);
         auto const* const role = will_vote  ? " as the last missing voter"
                                  : is_spare ? " as a spare"
@@ -174,10 +177,15 @@ inline std::string why_blocked(situation const& s) {
     return "the voters that answer are no quorum; start the others with their data";
 }
 
+/// How long it must still wait after the last change (rule: autopilot-is-patient). A pending
+/// cluster has no clients that haste could disturb.
+inline duration quiet_wait(situation const& s, autopilot_options const& o) {
+    return s.is_pending ? duration{} : std::max(o.stable_after - s.quiet_for, duration{});
+}
+
 /// The autopilot's one decision: the change to make now, if any.
 inline std::optional<change> decide(situation const& s, autopilot_options const& o) {
-    // (rule: autopilot-is-patient)
-    if (s.is_paused || s.is_changing || s.quiet_for < o.stable_after) return std::nullopt;
+    if (s.is_paused || s.is_changing || quiet_wait(s, o) != duration{}) return std::nullopt;
     if (!why_blocked(s).empty()) return std::nullopt;
     auto readmission = readmit(s, o);
     auto const is_voter = [&](node_id id) { return s.member(id)->role == server_role::voter; };
@@ -186,9 +194,11 @@ inline std::optional<change> decide(situation const& s, autopilot_options const&
     auto const* const owed = owed_voters(s, o);
     auto moved = owed ? std::nullopt : move_seats(s, o, seating_of(s));
     if (moved && moved->action == autopilot_action::replace) return moved;
-    if (readmission) return readmission;
-    if (auto c = store_zones(s)) return c;
-    if (auto c = admit(s, o)) return c;
+    auto upkeep = readmission ? readmission : store_zones(s);
+    if (!upkeep) upkeep = admit(s, o);
+    // Only `return_voters` opens the cluster, because it also restores priorities and spares.
+    if (upkeep && owed && s.is_pending) upkeep->source = system_source::pending;
+    if (upkeep) return upkeep;
     if (owed)
         if (auto c = return_voters(s, o, *owed, begin_change(s, autopilot_action::admit, "")))
             return c;
@@ -202,7 +212,7 @@ struct planned_change {
 
 /// The first change that `decide` makes from now on, if every server stays as it is.
 inline std::optional<planned_change> plan_ahead(situation const& s, autopilot_options const& o) {
-    auto const earliest = std::max(o.stable_after - s.quiet_for, duration{});
+    auto const earliest = quiet_wait(s, o);
     std::vector<duration> waits{earliest};
     for (server const& each : s.servers) {
         waits.push_back(o.stable_after - each.since);

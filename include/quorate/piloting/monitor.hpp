@@ -62,6 +62,7 @@ public:
         s.former_voters = seen.former_voters;
         s.rule = seen.rule;
         s.pending_voters = seen.pending_voters;
+        s.is_pending = seen.is_pending;
         for (server& each : s.servers) {
             each.is_listed = listed.empty() || std::ranges::find(listed, each.id) != listed.end();
             auto const r = retries_.find(each.id);

@@ -43,13 +43,8 @@ struct node_link {
 /// return while the node is idle, as it is after an invalid list of members.
 struct without_work : driver::pass_through {};
 
-/// Returns `situation::rule` for a report. Empty if the program has no rule.
-template <class Quorum>
-using rule_lookup = std::function<rule_values(membership_report<Quorum> const&)>;
-
 template <class Policies>
-node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
-                  rule_lookup<quorum_of<Policies>> const& follow = {}) {
+node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine) {
     using engine_type = driver::engine<Policies>;
     using quorum = typename engine_type::quorum;
     namespace requests = driver::requests;
@@ -62,6 +57,7 @@ node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
                 c.members,
                 c.seats.empty() ? system : quorate::renamed(system, c.seats).value_or(system), at};
             wanted.lent_votes = c.lent_votes;
+            wanted.source = c.source;
             if (auto other = decoded_system<quorum>(c.system)) wanted.quorum = std::move(*other);
             driver::initiate_request<engine_type, requests::change<quorum>>{engine}(
                 [done = std::move(done)](error_code ec, change_report const& report) {
@@ -69,26 +65,23 @@ node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
                     done({static_cast<errc>(ec.value()),
                           report.text.empty() ? ec.message() : report.text});
                 },
-                std::move(wanted));
+                std::move(wanted), node_id{}, false, true);
         };
     };
-    auto const tick = [engine, submitter_for, follow](requests::tick r, auto const& observed) {
-        auto ticked = [engine, submitter_for, follow, observed](error_code ec,
-                                                                driver::autopilot_tick t) {
+    auto const tick = [engine, submitter_for](requests::tick r, auto const& observed) {
+        auto ticked = [engine, submitter_for, observed](error_code ec, driver::autopilot_tick t) {
             if (ec) return;
             if (!engine->status().is_leader()) return observed(std::nullopt, nullptr);
-            driver::initiate_request<engine_type, requests::report<quorum>>{engine}(
-                [engine, submitter_for, follow, observed, t = std::move(t)](
-                    error_code failed, membership_report<quorum> report) {
-                    auto status = engine->status();
-                    if (failed || !report.leads || !status.is_leader())
-                        return observed(std::nullopt, nullptr);
-                    submitter submit = submitter_for(report);
-                    auto rule = follow ? follow(report) : rule_values{};
-                    auto seen = observation_of(std::move(report), t, std::move(status));
-                    seen.rule = std::move(rule);
-                    observed(std::move(seen), std::move(submit));
-                });
+            driver::initiate_request<engine_type, requests::report<quorum>>{
+                engine}([engine, submitter_for, observed, t = std::move(t)](
+                            error_code failed, membership_report<quorum> report) {
+                auto status = engine->status();
+                if (failed || !report.leads || !status.is_leader())
+                    return observed(std::nullopt, nullptr);
+                submitter submit = submitter_for(report);
+                observed(observation_of(std::move(report), t, std::move(status), engine->rule()),
+                         std::move(submit));
+            });
         };
         driver::initiate_request<engine_type, requests::tick, without_work>{engine}(
             std::move(ticked), std::move(r.status), r.pause, r.stable_after, std::move(r.steady));

@@ -34,6 +34,7 @@ struct observation {
     voter_set former_voters{};
     rule_values rule{};
     std::vector<node_id> pending_voters{};
+    bool is_pending = false;
 };
 
 /// The system of a sole voter, whose seat no other server can take.
@@ -58,11 +59,13 @@ std::optional<any_quorum> deciding_voters(membership::configuration<Quorum> cons
 
 /// See `situation::rule`.
 template <class Quorum>
-rule_values followed_rule(rule_function const& rule, membership_report<Quorum> const& r) {
-    if (rule_follower{rule, r}.standing() != rule_standing::follows) return {};
-    return [rule, now = r.configuration.current.quorum](
+rule_values values_of(ruling::shared_rule<Quorum> const& rule,
+                      membership::electorate<Quorum> const& e) {
+    return [rule, now = e.quorum, is_pending = bool{*e.sole_voter}](
                std::vector<first_member> const& voters) -> std::optional<ruled_system> {
-        auto const value = piloting::apply_rule(rule, voters, now).system;
+        auto const value =
+            (is_pending ? driver::first_value(rule, voters, now) : rule.value_for(voters, now))
+                .system;
         if (!value) return std::nullopt;
         return ruled_system{view_of(*value), piloting::voter_set_of(value).encoded};
     };
@@ -70,7 +73,8 @@ rule_values followed_rule(rule_function const& rule, membership_report<Quorum> c
 
 template <class Quorum>
 observation observation_of(membership_report<Quorum> r, driver::autopilot_tick tick,
-                           node_status status) {
+                           node_status status, ruling::shared_rule<Quorum> const& rule = {}) {
+    auto const standing = rule_follower{rule, r}.standing();
     auto const& c = r.configuration;
     observation seen{
         std::move(tick),
@@ -84,8 +88,16 @@ observation observation_of(membership_report<Quorum> r, driver::autopilot_tick t
         r.commit,
         r.exposed_for.has_value(),
         deciding_voters(c)};
-    if (*c.current.sole_voter)
+    seen.is_pending = driver::is_pending(&c);
+    if (seen.is_pending)
         for (node_id const id : c.current.quorum.members()) seen.pending_voters.push_back(id);
+    if (rule && (seen.is_pending || standing == rule_standing::follows))
+        seen.rule = piloting::values_of(rule, c.current);
+    // Only an operator moves a voter to a zone in which the rule gives other answers.
+    for (member_report& m : seen.members)
+        if (m.votes && standing != rule_standing::provisional &&
+            driver::depends_on_zone(rule, c.current, m.what.who.id, m.announced_zone))
+            m.announced_zone.clear();
     // A store that would not join is no new disk (rule: servers-join-their-own-list).
     for (member_report& m : seen.members)
         for (member_id const who : seen.tick.declining)

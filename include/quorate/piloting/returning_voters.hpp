@@ -56,6 +56,21 @@ inline bool completes_pending_system(situation const& s, node_id applicant) {
     });
 }
 
+/// Whether these voters are all members, and the program's rule has no value for them.
+inline bool fails_rule(situation const& s, voter_set const& set) {
+    std::vector<first_member> voters;
+    for (node_id const id : set.voters) {
+        auto const* const m = s.member(id);
+        if (!m) return false;
+        auto const then = std::ranges::find(set.members, id, &wanted_member::id);
+        bool const keeps_zone =
+            m->zone.empty() && then != set.members.end() && then->witness == m->witness;
+        voters.push_back(
+            {id, {}, 0, m->witness, false, keeps_zone ? then->zone.value_or("") : m->zone});
+    }
+    return s.is_pending && s.rule && !s.rule(voters);
+}
+
 /// The quorum system that a restored cluster still lacks, or null. Refers to the situation.
 inline voter_set const* owed_voters(situation const& s, autopilot_options const& o) {
     if (s.listed_voters.voters.empty() || s.quorum.seats.size() != 1) return nullptr;
@@ -64,17 +79,22 @@ inline voter_set const* owed_voters(situation const& s, autopilot_options const&
     bool const was_reduced =
         former.voters.size() == 1 &&
         std::ranges::any_of(former.members, [](auto const& m) { return m.spare.value_or(false); });
-    auto const& owed = has_same_members(s, o) && !was_reduced ? former : s.listed_voters;
+    bool const fits =
+        !former.voters.empty() && has_same_members(s, o) && !was_reduced && !fails_rule(s, former);
+    auto const& owed = fits ? former : s.listed_voters;
+    // Only an operator replaces a system that somebody has designed by a majority.
+    if (s.is_pending && !fits && !s.rule && owed.is_majority && !former.is_majority) return nullptr;
     // Only an operator makes learners.
     for (node_id const id : owed.voters)
         if (auto const* const m = s.member(id); m && m->role == server_role::learner)
             return nullptr;
-    return owed.voters == s.quorum.seats ? nullptr : &owed;
+    return !s.is_pending && owed.voters == s.quorum.seats ? nullptr : &owed;
 }
 
 /// Completes `c`, which changes nothing yet, once all owed voters are steady.
 inline std::optional<change> return_voters(situation const& s, autopilot_options const& o,
                                            voter_set const& owed, change c) {
+    if (fails_rule(s, owed)) return std::nullopt;
     for (node_id const id : owed.voters) {
         auto const* const m = s.member(id);
         // A founder with a full disk can be replaced only after this change.
@@ -101,6 +121,11 @@ inline std::optional<change> return_voters(situation const& s, autopilot_options
         {owed.members.empty() ? "set the list's quorum system, since the former one does not fit: "
                               : "set the former quorum system again: ",
          owed.text});
+    c.source = system_source::given;
+    if (s.is_pending && s.rule) {
+        c.source = system_source::rule;
+        c.reason = "apply the program's rule to the voters " + membership::ids_text(owed.voters);
+    }
     return c;
 }
 
@@ -114,7 +139,8 @@ inline std::string awaited_voters_text(situation const& s, autopilot_options con
             missing.push_back(id);
     if (missing.empty()) return "";
     return codecs::concat(
-        {"the restored or recovered cluster has one voter until the servers ",
+        {s.is_pending ? "the restored or recovered cluster serves no clients until the servers "
+                      : "the restored or recovered cluster has one voter until the servers ",
          membership::ids_text(missing),
          " work; if they are gone for good, choose other voters with `quoratectl system`"});
 }

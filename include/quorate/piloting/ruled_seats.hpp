@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/node/start.hpp>
+#include <quorate/piloting/change.hpp>
 #include <quorate/piloting/seating.hpp>
 #include <quorate/piloting/situation.hpp>
 #include <string>
@@ -24,6 +25,18 @@ namespace quorate::inline v1::piloting {
 /// Whether the quorum system was made by the program's rule for this member's stored zone.
 inline bool counts_on_zone(situation const& s, server const& member) {
     return s.rule && member.role == server_role::voter && !member.zone.empty();
+}
+
+/// These members as the rule sees them after a change. Precondition: the change keeps them.
+inline std::vector<first_member> voters_after(situation const& s, change& c,
+                                              std::vector<node_id> const& ids) {
+    std::vector<first_member> voters;
+    for (node_id const id : ids) {
+        auto const* const now = s.member(id);
+        assert(now);
+        voters.push_back({id, {}, 0, now->witness, false, c.member(id).zone.value_or(now->zone)});
+    }
+    return voters;
 }
 
 struct ruled_seating {

@@ -117,9 +117,10 @@ struct situation {
     // Set only until the voters have returned after a restore.
     voter_set listed_voters{};
     voter_set former_voters{};  ///< of the backup
-    rule_values rule{};         ///< empty unless the cluster follows its program's rule
+    rule_values rule{};         ///< empty unless the cluster follows a rule, or is pending with one
     /// Of the system that takes effect once they are members; see `electorate::sole_voter`.
     std::vector<node_id> pending_voters{};
+    bool is_pending = false;  ///< the cluster serves no clients
 
     /// Null if the ID is no member's.
     server const* member(node_id id) const {

@@ -44,7 +44,10 @@ voter_set voter_set_of(std::optional<Quorum> const& q) {
     auto const& voters = q->members();
     return {{std::ranges::begin(voters), std::ranges::end(voters)},
             {reinterpret_cast<char const*>(out.view().data()), out.size()},
-            membership::rule_text(*q)};
+            membership::rule_text(*q),
+            {},
+            {},
+            quorums::is_majority(*q)};
 }
 
 /// The voters of a configuration entry, by the rule of `membership::quorum_system_in`.
@@ -64,7 +67,6 @@ voter_set voter_set_in(std::string const& entry) {
             {m.who.id, {}, {}, m.priority, is_witness(m.who.store), p.zone, p.spare});
     }
     set.lent_votes = e.lent_votes();
-    set.is_majority = quorums::is_majority(e.quorum);
     return set;
 }
 

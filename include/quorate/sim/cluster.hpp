@@ -172,6 +172,8 @@ public:
     cluster_options const& options() const { return options_; }
     /// The quorum system with which the cluster was bootstrapped.
     quorum_type const& quorum() const { return quorum_; }
+    /// The `node_options::rule` of the nodes that start from now on.
+    decltype(node_options<policies_type>::rule)& rule() { return rule_; }
     /// From now on the disks of all nodes, or that of one node, work at this speed.
     void set_disk_latency(latency l) {
         for (auto& h : hosts_) h.disk_latency = l;
@@ -461,6 +463,7 @@ private:
 
     cluster_options options_;
     quorum_type quorum_;
+    decltype(node_options<policies_type>::rule) rule_;
     sim::world world_;
     witness oracle_;
     sim::network network_;
@@ -482,6 +485,7 @@ void basic_cluster<Subject>::start_with(std::size_t n, Begin begin) {
     h.told_before = h.disk.told;
     sim::executor const cpu{world_, *h.process, executor::kind::cpu, h.cpu_latency};
     auto settings = parts().node_of(node_id{n}, h);  // gives the process its disk
+    settings.rule = rule_;
     h.node = std::make_unique<node_type>(cpu, std::move(settings),
                                          ledger<machine>{oracle_, *h.process, &world_});
     auto const on_start = [this, &h, n](error_code ec, start_report const& report) {

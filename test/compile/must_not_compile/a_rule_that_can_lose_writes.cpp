@@ -6,7 +6,9 @@
 #include <quorate/quorums/rule_of.hpp>
 
 constexpr bool elects(quorate::votes v) { return 2 * v.count() > v.total(); }
-constexpr bool commits(quorate::votes v) { return elects(v) && v.zones() >= 2; }
+constexpr bool commits(quorate::votes v) {
+    return elects(v) && v.in_zone("east") >= 1 && v.in_zone("west") >= 1;
+}
 
 constexpr auto rule = quorate::rule_of({{1, "east"}, {2, "east"}, {3, "west"}}, commits, elects);
 

@@ -503,8 +503,18 @@ BOOST_FIXTURE_TEST_CASE(the_listed_servers_find_a_cluster_that_an_unlisted_one_r
         launch(id);
     }
     BOOST_REQUIRE(becomes("majority of (1,2,3), spares {5}"));
+    BOOST_TEST(leave_sole_voter(5) == errc::configuration_invalid);
+
+    // A leader that was started without the list accepts that order.
+    kill(1);
+    make(1, options_of(1));
+    (*this)[1].async_open(expect_success);
+    BOOST_REQUIRE(until([&] { return all_know_leader(); }));
+    lead_at(1);
     BOOST_REQUIRE(!leave_sole_voter(5));
     BOOST_REQUIRE(becomes("majority of (5), spares {1, 2, 3}"));
+    kill(1);
+    launch(1);
     BOOST_REQUIRE(reaches(autopilot_state::blocked));
     BOOST_TEST(contains(plan().text, "could bootstrap a second cluster"));
     BOOST_REQUIRE(until([&] { return all_are_admitted(); }));

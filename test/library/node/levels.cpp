@@ -309,8 +309,9 @@ BOOST_AUTO_TEST_CASE(a_restored_cluster_has_the_level_of_its_backup) {
     quorate::snapshot_head backup;
     backup.base = {log.configurations.at(0).at, log.configurations};
     quorate::cluster_id const fresh{7, 7};
-    auto const [restored, bad] = quorate::backups::plan<quorate::sequential_terms>(
-        backup, {{9}, {9, 9}}, fresh, quorate::majority::of(9), "node-9");
+    auto const [restored, bad] =
+        quorate::backups::plan<quorate::sequential_terms, quorate::majority>(
+            backup, {{9}, {9, 9}}, fresh, quorate::majority::of(9), "node-9");
     BOOST_REQUIRE_MESSAGE(!bad, bad.text);
     auto const first = restored.head.base.configurations.at(0).payload.view();
     BOOST_TEST((quorate::membership::era_of(first) == quorate::membership::era{fresh, 2}));

@@ -75,7 +75,6 @@ BOOST_FIXTURE_TEST_CASE(a_backup_becomes_a_cluster_of_its_own_beside_the_old_one
     BOOST_REQUIRE_MESSAGE(!bad, bad.text);
     BOOST_TEST((report.old_cluster == nodes[0]->status().cluster));
     BOOST_TEST(quorate::membership::is_successor(report.new_cluster, report.old_cluster));
-    BOOST_TEST((report.at == quorate::log_id{{1}, report.from.at.index}));
     make(9);
     auto& restored = *nodes.back();
     restored.async_open([](error_code ec, quorate::start_report r) { BOOST_TEST(!ec, r.text); });
@@ -87,12 +86,12 @@ BOOST_FIXTURE_TEST_CASE(a_backup_becomes_a_cluster_of_its_own_beside_the_old_one
     BOOST_TEST(value_at(*nodes[0]) == 107);
 }
 
-BOOST_FIXTURE_TEST_CASE(a_restore_that_skips_ahead_repeats_no_fencing_token, with_backup) {
+BOOST_FIXTURE_TEST_CASE(a_restore_repeats_no_fencing_token, with_backup) {
     for (int i = 0; i < 3; ++i) write(*nodes[0], 1);
     auto const old = nodes[0]->status();
     BOOST_TEST(
         (restore("9", {9}, {~std::uint64_t{0}}).second.code == quorate::errc::option_invalid));
-    auto const [report, bad] = restore("9", {9}, {1'000'000'000'000});
+    auto const [report, bad] = restore("9");
     BOOST_REQUIRE_MESSAGE(!bad, bad.text);
     BOOST_TEST(report.old_quorum_system == "majority of (1,2,3)");
     make(9);
@@ -123,14 +122,13 @@ BOOST_AUTO_TEST_CASE(skipped_terms_are_counted_in_elections_of_either_term_polic
     for (int election = 0; election < 5; ++election)
         latest = distinct_terms::next(latest, {member_number_max});
     auto const from = head(distinct_terms::name, first);
-    for (auto const at : {backups::skipped_to<distinct_terms>(from, {2}, 5),
-                          backups::skipped_to<sequential_terms>(from, {2}, 5)}) {
-        BOOST_TEST(at.value_or(log_id{}).index.value == 45U);
+    for (auto const at : {backups::skipped_to<distinct_terms>(from, {2}, 5, 0),
+                          backups::skipped_to<sequential_terms>(from, {2}, 5, 0)})
         BOOST_TEST(latest.value < at.value_or(log_id{}).term.value);
-    }
-    BOOST_TEST(!backups::skipped_to<distinct_terms>(from, {2}, std::uint64_t{1} << 39U));
-    BOOST_TEST((backups::skipped_to<sequential_terms>(head(sequential_terms::name, {7}), {2}, 5) ==
-                log_id{{13}, {45}}));
+    BOOST_TEST(!backups::skipped_to<distinct_terms>(from, {2}, std::uint64_t{1} << 39U, 0));
+    constexpr std::uint64_t many = 1'000'000'000'000;
+    BOOST_TEST((backups::skipped_to<sequential_terms>(head(sequential_terms::name, {7}), {2}, many,
+                                                      0) == log_id{{many + 8}, {many + 40}}));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_directory_comes_whole_or_not_at_all, with_backup) {

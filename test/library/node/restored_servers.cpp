@@ -97,7 +97,7 @@ struct servers : belongings, cluster {
         for (auto const id : all) {
             refusing_snapshots::source state;
             BOOST_REQUIRE(!backup.pin(backup.list().back(), state));
-            auto const r = backups::plan<quorate::sequential_terms>(
+            auto const r = backups::plan<quorate::sequential_terms, majority>(
                                state.head(), {{id}, {draw(), draw()}}, {draw(), draw()},
                                majority::of(id), address(id), skip_ahead)
                                .first;

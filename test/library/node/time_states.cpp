@@ -163,7 +163,7 @@ BOOST_AUTO_TEST_CASE(a_restored_cluster_continues_from_the_time_of_its_backup) {
     backups::file backup{{}, path};
     BOOST_REQUIRE(!backup.open());
     BOOST_TEST(!backups::state_versions::of<lease_table>().accept(backup.head().version));
-    auto const [node, bad] = backups::plan<quorate::sequential_terms>(
+    auto const [node, bad] = backups::plan<quorate::sequential_terms, quorate::majority>(
         backup.head(), {{1}, {9, 9}}, {7, 7}, quorate::majority::of(1), c.address(1));
     BOOST_REQUIRE_MESSAGE(!bad, bad.text);
     auto& disk = c.disk(1);

@@ -215,7 +215,8 @@ public:
         if (!is_new) return words;
         if (id > 1 || wiped_first_) words.push_back("--join");
         else words.insert(words.end(), {"--bootstrap", members()});
-        if (id == 1 && first_members_ == 1 && !wiped_first_) words.push_back("--nobody-else");
+        if (id == 1 && first_members_ == 1 && size_ < 3 && !wiped_first_)
+            words.push_back("--nobody-else");  // which would refuse a third voter
         return words;
     }
     child& operator[](std::size_t id) { return nodes_[id - 1]; }

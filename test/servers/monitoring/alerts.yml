@@ -401,7 +401,15 @@ tests:
       - {series: 'quorate_system_differs_from_rule{job="quorate-6", instance="a"}', values: '1x30'}
       - {series: 'quorate_system_differs_from_rule{job="quorate-6", instance="b"}', values: '0x30'}
       - {series: 'quorate_system_differs_from_rule{job="quorate-7"}', values: '1x5 0x25'}
+      - {series: 'quorate_voters_pending{job="quorate-6", instance="a"}', values: '1x30'}
+      - {series: 'quorate_voters_pending{job="quorate-7", instance="a"}', values: '1 0x29'}
     alert_rule_test:
+      - {eval_time: 1m, alertname: QuorateVotersPending}
+      - eval_time: 3m
+        alertname: QuorateVotersPending
+        exp_alerts:
+          - exp_labels: {job: quorate-6, severity: page}
+            exp_annotations: {summary: "quorate-6 serves no clients until it has its voters; run quoratectl members"}
       - {eval_time: 14m, alertname: QuorateRuleNotInEffect}
       - eval_time: 16m
         alertname: QuorateRuleNotInEffect

@@ -103,7 +103,9 @@ int main(int argc, char** argv) {
     using rule_server::release_is, rule_server::stock;
     if (release_is("edited")) {
         auto const elects = [](quorate::votes v) { return v.count() * 2 > v.total(); };
-        auto const commits = [=](quorate::votes v) { return elects(v) && v.zones() >= 2; };
+        auto const commits = [=](quorate::votes v) {
+            return elects(v) && v.in_zone("east") >= 1 && v.in_zone("west") >= 1;
+        };
         return quorate::serve<stock>(argc, argv, {.rule = {commits, elects}});
     }
     auto const in_two_zones = [](quorate::votes v) {

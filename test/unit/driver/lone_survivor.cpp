@@ -63,13 +63,17 @@ recovered_log log_of(std::vector<majority> const& systems) {
 
 // Why node 3 must not go on alone; empty if it may.
 std::string refusal(recovered_log const& log, quorum const& alone = majority::of(3)) {
-    auto const bad = driver::plan_survival<sequential_terms>(log, alone).second;
+    auto const bad =
+        driver::plan_survival<sequential_terms>(log, driver::lone_start<quorum>{alone}).second;
     if (bad) BOOST_TEST((bad.code == errc::configuration_invalid));
     return bad.text;
 }
+constexpr std::uint64_t now = 100'000'000'000;  // milliseconds, in 2027
 template <class Terms = sequential_terms>
 driver::lone_survivor<quorum> plan(recovered_log const& log) {
-    auto const [survivor, bad] = driver::plan_survival<Terms>(log, quorum{majority::of(3)});
+    driver::lone_start<quorum> start{majority::of(3)};
+    start.now = now;
+    auto const [survivor, bad] = driver::plan_survival<Terms>(log, start);
     BOOST_TEST(!bad, bad.text);
     return survivor;
 }
@@ -80,7 +84,7 @@ BOOST_AUTO_TEST_CASE(the_survivor_is_the_only_member_and_keeps_its_number_and_it
     auto const s = plan(log_of({majority::of(1, 3), majority::of(1, 2, 3)}));
     configuration<quorum> const alone{{majority::of(3), {make_member(3)}}, std::nullopt, {20}};
     BOOST_TEST((s.next == alone));
-    BOOST_TEST((s.ballot == ballot{{6}, self}));
+    BOOST_TEST((s.ballot == ballot{{now + 2}, self}));
 }
 
 BOOST_AUTO_TEST_CASE(the_report_says_who_is_missing_and_where_the_log_ends) {
@@ -96,8 +100,8 @@ BOOST_AUTO_TEST_CASE(the_report_says_who_is_missing_and_where_the_log_ends) {
 
 BOOST_AUTO_TEST_CASE(all_writes_are_promised_only_for_a_settled_system_that_has_them) {
     auto const report_of = [](recovered_log const& log) {
-        auto const [s, bad] =
-            driver::plan_recovery<sequential_terms>(log, threshold_tree::of("1 of (3)"));
+        auto const [s, bad] = driver::plan_recovery<sequential_terms>(
+            log, driver::lone_start<threshold_tree>{threshold_tree::of("1 of (3)")});
         BOOST_TEST(!bad, bad.text);
         return s.report;
     };
@@ -141,7 +145,9 @@ BOOST_AUTO_TEST_CASE(a_distinct_term_is_made_of_the_number_of_the_survivor) {
     auto log = log_of({});
     add(log, configuration<majority>{seated(majority::of(1, 2, 3)), {}, {20}},
         distinct_terms::name);
-    BOOST_TEST((plan<distinct_terms>(log).ballot.term == distinct_terms::next({5}, {13})));
+    auto const t = plan<distinct_terms>(log).ballot.term;
+    BOOST_TEST(distinct_terms::number(t).value == 13U);
+    BOOST_TEST(distinct_terms::round(t) == now / 1000 + 1);
 }
 
 BOOST_AUTO_TEST_CASE(a_change_that_was_half_done_is_given_up) {

@@ -186,7 +186,8 @@ BOOST_AUTO_TEST_CASE(a_bad_system_does_not_block_a_recovery_and_is_not_kept) {
         log.last = {1};
         log.terms = {{{1}, {1}}};
         log.configurations.push_back({{{1}, {1}}, shared_bytes::copy_of(recorded())});
-        auto const [survivor, bad] = driver::plan_survival<sequential_terms>(log, alone);
+        auto const [survivor, bad] =
+            driver::plan_survival<sequential_terms>(log, driver::lone_start<Q>{alone});
         BOOST_TEST(bad.text == "");
         auto const back = membership::decode_configuration<Q>(bytes_of(survivor.next), terms);
         BOOST_TEST((back == survivor.next));

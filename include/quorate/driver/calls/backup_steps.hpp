@@ -40,7 +40,8 @@ struct backup_steps {
     template <class Self>
     void operator()(Self& self) {
         auto const keep = engine;
-        initiate_read<Engine, Machine>{keep}(std::move(self), [](Machine const&) {});
+        initiate_read<Engine, Machine>{keep}(
+            std::move(self), [](Machine const&) {}, {}, true);
     }
     template <class Self>
     void operator()(Self& self, error_code ec) {

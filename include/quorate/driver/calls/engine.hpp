@@ -15,6 +15,7 @@
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/fwd.hpp>
 #include <quorate/node/quorum_of.hpp>
+#include <quorate/node/rule.hpp>
 #include <quorate/quorums/lease.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <string_view>
@@ -52,6 +53,8 @@ public:
     QUORATE_OF_ENGINE log_position seen() const;
     /// `node_options::disk`, for blocking work that is done on behalf of this node.
     QUORATE_OF_ENGINE std::optional<typename Policies::blocking_executor> disk() const;
+    /// `node_options::rule`.
+    QUORATE_OF_ENGINE ruling::shared_rule<quorum> rule() const;
     /// The `group` option of its transport; 1 if the transport has no such number.
     QUORATE_OF_ENGINE group_id group() const;
 

@@ -283,8 +283,8 @@ struct initiate_read : initiation<Engine> {
     using initiation<Engine>::engine;
 
     template <class Handler, class Query>
-    void operator()(Handler&& handler, Query query,
-                    std::unique_ptr<read_condition> condition = {}) const {
+    void operator()(Handler&& handler, Query query, std::unique_ptr<read_condition> condition = {},
+                    bool is_for_backup = false) const {
         using handler_type = std::decay_t<Handler>;
         using operation_type =
             handler_operation<handler_type, typename Engine::executor_type,
@@ -292,7 +292,7 @@ struct initiate_read : initiation<Engine> {
         auto const id = connect_cancellation<&Engine::cancel>(handler, engine);
         auto op = operation_type::make(std::forward<Handler>(handler), engine->executor(),
                                        {std::move(query)});
-        engine->submit({std::move(op), id, {}, std::move(condition)});
+        engine->submit({std::move(op), id, {}, std::move(condition), is_for_backup});
     }
 };
 

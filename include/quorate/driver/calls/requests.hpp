@@ -46,6 +46,7 @@ struct pending_read {
     std::uint64_t id = 0;
     instant give_up{};  ///< until then it may wait for a leader
     std::unique_ptr<read_condition> condition{};
+    bool is_for_backup = false;  ///< a pending cluster accepts it
 };
 
 /// The result of a write on its way from the state machine to the caller. Only machine and caller
@@ -105,6 +106,13 @@ using tick_operation = operation_ptr<error_code, autopilot_tick>;
 /// `automatic` is `autopilot::async_start`.
 enum class start_call : std::uint8_t { bootstrap, join, open, automatic };
 
+/// What the list and the quorum system of a start mean.
+struct start_terms {
+    bool follows_rule = false;  ///< the system only names the voters, if the node has a rule
+    bool is_repeated = false;   ///< every start has this list, as an automatic one does
+    char const* if_restored = nullptr;  ///< see `bootstrap_plan`
+};
+
 /// What callers ask of a node as a whole, on its way to the node's strand: all but writes and
 /// reads, which go through the inbox. `id` names an operation, so that it can be cancelled.
 namespace requests {
@@ -114,8 +122,8 @@ struct start {
     start_call call;
     std::vector<first_member> members;
     Quorum quorum;
+    start_terms terms{};
     failure refusal{};  ///< the caller's own check failed, so the start only reports this
-    char const* if_restored = nullptr;  ///< see `bootstrap_plan`
     start_operation op{};
     std::uint64_t id = 0;
 };
@@ -131,6 +139,7 @@ struct change {
     /// the report's text is the zone that this one announces.
     node_id zone_of{};
     bool falls_back = false;  ///< only `wanted.quorum` counts; see node::async_fall_back
+    bool is_repair = false;   ///< an autopilot has decided it
     change_operation op{};
     std::uint64_t id = 0;
 };

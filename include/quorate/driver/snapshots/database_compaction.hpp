@@ -49,6 +49,7 @@ public:
     explicit database_compaction(settings const& s)
         : syncs_{s.log_bytes},
           timeout_{s.election_timeout},
+          uncommitted_{s.is_hosted ? 0U : 1U},
           is_hosted_{s.is_hosted},
           shares_files_{s.shares_files} {}
 
@@ -100,8 +101,7 @@ public:
 
     bool is_syncing() const { return is_syncing_; }
     bool is_sync_due(snapshot_schedule const& schedule, log_progress const& at) const {
-        // An importer has not committed entry 1.
-        if ((!is_hosted_ && at.applied <= log_index{1}) || at.stable < at.applied) return false;
+        if (at.applied <= uncommitted_ || at.stable < at.applied) return false;
         return syncs_.is_due(at.applied, at.applied_bytes, schedule.newest().at.index);
     }
     /// Precondition: no sync is running.
@@ -143,6 +143,8 @@ public:
     void set_queued(bool is_queued) { is_queued_ = is_queued; }
     /// A received state has replaced the database that was synced.
     void on_installed() { syncs_.restart(); }
+    /// The state counts as that after this entry, but the database still has an earlier position.
+    void on_skipped(log_index to) { uncommitted_ = to; }
 
     // ---- in each batch, in this order
 
@@ -202,6 +204,7 @@ private:
     instant held_until_ = instant::min();
     instant removal_at_ = instant::max();
     std::uint64_t saved_bytes_ = 0;  ///< when the progress of a save was last examined
+    log_index uncommitted_;          ///< an importer or a recovered node gets here without a commit
     bool is_hosted_;
     bool shares_files_;
     bool is_syncing_ = false;

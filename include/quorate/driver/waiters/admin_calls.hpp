@@ -14,6 +14,7 @@
 #include <quorate/observer.hpp>
 #include <quorate/quorums/lease.hpp>
 #include <quorate/time.hpp>
+#include <span>
 #include <type_traits>
 #include <utility>
 
@@ -32,7 +33,13 @@ public:
 
     admin_calls(Pump& pump, Network& network, machine_traits const& machine,
                 node_options<Policies>& options)
-        : pump_{pump}, options_{options}, changes_{pump, network, machine} {}
+        : pump_{pump}, options_{options}, changes_{pump, network, machine, options.rule} {}
+
+    void keep_list(founding_list list) { changes_.keep_list(std::move(list)); }
+    /// Empty unless `keep_list` was called.
+    std::span<first_member const> list() const { return changes_.list(); }
+    /// See change_waiters.
+    void open_if_due() { changes_.open_if_due(); }
 
     // `why_not` says why this node does not run; success if it does.
     void on(requests::transfer& r, error_code const& why_not) {
@@ -58,7 +65,8 @@ public:
         auto const now = pump_.now();
         // Nodes at new addresses are asked who they are for so long.
         auto const give_up = now + options_.forward_timeout;
-        changes_.change(std::move(r.wanted), std::move(r.op), r.id, now, give_up, r.zone_of);
+        changes_.change(std::move(r.wanted), std::move(r.op), r.id, now, give_up, r.zone_of,
+                        r.is_repair);
     }
     void on(requests::report<quorum>& r, error_code const& why_not) {
         bool const knows = !why_not && pump_.raft()->configuration();

@@ -219,6 +219,16 @@ public:
         fail_queued(why);
         fail_positions(why);
     }
+    /// Fails all reads but those of backups.
+    [[gnu::cold]] void fail_clients(error_code const& why) {
+        for (std::size_t i = 0; i < batches_.size(); ++i)
+            for (auto& read : batches_[i].ops)
+                if (read.op && !read.is_for_backup) complete(read.op, why, nullptr);
+        for (auto& read : queue_.take_all())
+            if (read.is_for_backup) queue_.add(std::move(read));
+            else fail(read, why);
+        fail_positions(why);
+    }
     /// Fails the reads that wait for a leader.
     void fail_queued(error_code const& why) {
         for (auto& read : queue_.take_all()) fail(read, why);

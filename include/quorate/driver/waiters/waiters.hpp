@@ -13,6 +13,7 @@
 #include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine_lane.hpp>
+#include <quorate/driver/rule_keeper.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/waiters/full_members.hpp>
 #include <quorate/driver/waiters/read_waiters.hpp>
@@ -23,6 +24,7 @@
 #include <quorate/error_category.hpp>
 #include <quorate/message.hpp>
 #include <quorate/node/options.hpp>
+#include <quorate/node/status.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
@@ -47,12 +49,14 @@ public:
     driver::watchers watchers;
 
     waiters(Network& network, store_lane<typename Policies::log_store>& disk,
-            machine_lane<Policies>& machine, node_options<Policies>& options)
+            machine_lane<Policies>& machine, node_options<Policies>& options,
+            node_status const& status)
         : write_history_{{options.proposals_max, options.proposal_bytes_max}},
           network_{network},
           disk_{disk},
           machine_{machine},
-          options_{options} {}
+          options_{options},
+          status_{status} {}
 
     /// May be called from any thread.
     write_budget& budget() { return write_history_.budget; }
@@ -97,6 +101,8 @@ public:
         for (cancellation const c : g.cancelled)
             if (!cancel(g, c)) machine_.cancel(c.id);
         if (!pump.works()) return refuse(g, not_running(pump.bad()));
+        bool const is_pending = driver::is_pending(pump.raft()->configuration());
+        if (is_pending) refuse_clients(g, pump.raft()->self());
         // The clock is read after the requests. Otherwise a process that was stopped in between
         // would take an old state for a young one (rule: age-counts-from-the-question).
         if (!g.reads.empty()) reads().ask_at(now_with_sleep());
@@ -114,7 +120,7 @@ public:
         if (!g.writes.empty() && raft.current_role() != role::leader) pump.want_commits(1);
         if (raft.current_role() == role::leader) propose(g, pump);
         else forward(g, raft);
-        if (time().stamp_at() <= now_) stamp_if_due(pump);
+        if (time().stamp_at() <= now_ && !is_pending) stamp_if_due(pump);
         if (auto const token = take(g.reads)) pump.ask_index(*token);
     }
     /// Appends a stamp if a deadline is pending, so that a restart loses no time
@@ -136,6 +142,8 @@ public:
     }
     template <class Raft>
     void watch(requests::changes&& r, Raft const& raft) {
+        if (driver::is_pending(raft.configuration()))
+            return complete(r.op, pending_error(), applied_entries{});
         watchers.add(std::move(r), raft, {options_.core.election_timeout, options_.leader_wait});
         fail_if_removed(raft);
         tell_watchers(raft);
@@ -305,6 +313,27 @@ public:
     }
 
 private:
+    [[gnu::cold]] error_code pending_error() const {
+        if (!status_.pending) return errc::voters_pending;
+        return as_error_code(errc::voters_pending, *status_.pending);
+    }
+    /// Ends all calls but the reads of backups, also those that came before this node knew that its
+    /// cluster is pending (rule: served-systems-are-chosen).
+    [[gnu::cold]] void refuse_clients(gathered& g, member_id self) {
+        auto const why = pending_error();
+        refuse_writes(g, why);
+        std::erase_if(g.reads, [&](pending_read& r) {
+            if (r.op && !r.is_for_backup) complete(r.op, why, nullptr);
+            return !r.op;
+        });
+        if (writes_) {
+            writes_->fail_queued(why);
+            // Peers would decode voters_pending as outcome_unknown.
+            writes_->refuse_arrivals(self, errc::leader_not_ready, network_);
+        }
+        if (reads_) reads_->fail_clients(why);
+        watchers.end_all(why);
+    }
     /// They stay in `g` as writes that have ended, like cancelled ones.
     void refuse_writes(gathered& g, error_code const& why) {
         for (auto& w : g.writes)
@@ -503,6 +532,7 @@ private:
     store_lane<typename Policies::log_store>& disk_;
     machine_lane<Policies>& machine_;
     node_options<Policies>& options_;
+    node_status const& status_;
     instant now_{};           ///< of this batch
     office office_;           ///< in which the operations were taken
     instant office_since_{};  ///< when it began

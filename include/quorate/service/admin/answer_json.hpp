@@ -103,13 +103,14 @@ http_response result_response(payloads::text text, Result const& result,
         .exposed = s.is_leader() && has_witness ? payloads::flag{s.exposed} : std::nullopt,
         .not_compared = s.not_compared ? payloads::flag{true} : std::nullopt,
         .damage = text_or_null(s.damage ? *s.damage : ""),
+        .pending = text_or_null(s.pending ? *s.pending : ""),
         .cluster_name = text_or_null(s.cluster_name ? *s.cluster_name : ""),
         .reload_error = text_or_null(reload_error),
         .reload_pending = is_reload_pending ? payloads::flag{true} : std::nullopt};
     auto const omits = [](std::string_view name) {
         return name == "resting" || name == "disk" || name == "witness" || name == "exposed" ||
-               name == "not_compared" || name == "damage" || name == "cluster_name" ||
-               name == "reload_error" || name == "reload_pending";
+               name == "not_compared" || name == "damage" || name == "pending" ||
+               name == "cluster_name" || name == "reload_error" || name == "reload_pending";
     };
     json_writer out;
     return json_response(200, write_fields(out.begin_object(), m, omits).end_object());

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <quorate/analysis/analyze.hpp>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/driver/rule_keeper.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration_text.hpp>
@@ -196,7 +197,10 @@ std::variant<cluster_answer, approved_change<Quorum>> decide_change(
                               edit.note()};
     if (edit.needs_zone()) return approved_change<Quorum>{edit.wanted(), {}, {}, r.id};
 
-    auto const plan = membership::make_plan<Terms>(now, edit.wanted());
+    auto const plan = membership::make_adjusted_plan<Terms>(now, edit.wanted(), [&](auto& next) {
+        return driver::keep_rule(program.rule, now.configuration.current, next,
+                                 *edit.wanted().source);
+    });
     auto const* const steps = std::get_if<0>(&plan);
     if (r.plan && steps)
         return cluster_answer{

@@ -119,6 +119,7 @@ struct cluster_view {
     std::string result_difference{};  ///< see `node_status`; empty if there is none
     std::string rule{};               ///< see `payloads::member_list` for this and the next field
     std::string system_warning{};
+    bool is_pending = false;   ///< the cluster serves no clients
     bool is_rule_due = false;  ///< the majority is provisional, and the voters allow the rule
     bool has_sequential_terms = false;  ///< only then can it fall back; a tool does not know
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <quorate/driver/rule_keeper.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration_text.hpp>
@@ -60,11 +61,30 @@ template <class Terms, class Quorum>
             plan_text(now, std::get<0>(plan), zones, "", Terms::elections_must_meet) + note};
 }
 
+/// How to undo a fallback to `system`. If the order is repeated, the log has the old system.
+template <class Quorum>
+[[gnu::cold]] std::string way_back_from(membership_report<Quorum> const& now, cluster_view view,
+                                        Quorum const& system, group_id group,
+                                        ruling::shared_rule<Quorum> const& rule) {
+    auto old = now.configuration.current.quorum;
+    if (system == old) {
+        auto const& former = *now.former_voters;
+        if (!former)
+            return "An earlier command has set this system, and the log no longer has the old "
+                   "one. That command's server has logged it.";
+        old = former->quorum;
+        view.system = system_text(old);
+        view.rule = driver::follows_rule(rule, *former) ? "follows" : "";
+        for (member_view& m : view.members) m.votes = std::ranges::count(old.members(), m.id) != 0;
+    }
+    return way_back_text(view, group, read_system(view.system, old).empty());
+}
+
 /// Returns the answer, or the order to give to the node. `view` shows `now`.
 template <class Terms, class Quorum>
 [[gnu::cold]] std::variant<cluster_answer, approved_fallback<Quorum>> decide_fallback(
     cluster_request const& r, membership_report<Quorum> const& now, cluster_view const& view,
-    admin_hints const& hints) {
+    admin_hints const& hints, ruling::shared_rule<Quorum> const& rule = {}) {
     auto const refuse = [](std::string why, errc code = errc::configuration_invalid) {
         return cluster_answer{answer_kind::refused, code, std::move(why)};
     };
@@ -83,12 +103,7 @@ template <class Terms, class Quorum>
                               " is not a member; the command 'members' lists them",
                           errc::unknown_node);
 
-    auto old = c.current.quorum;
-    auto way_back =
-        system == old
-            ? "An earlier command has set this system. To return, use the command that it or its "
-              "plan printed, or set the old system, which that command's server has logged."
-            : way_back_text(view, r.hosted_group, read_system(view.system, old).empty());
+    auto way_back = service::way_back_from(now, view, system, r.hosted_group, rule);
     if (!r.plan) return approved_fallback<Quorum>{std::move(system), std::move(way_back)};
     auto answer = service::plan_fallback<Terms>(now, system, r.zones);
     if (answer.kind == answer_kind::planned) answer.text += way_back + "\n";

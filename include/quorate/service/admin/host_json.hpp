@@ -72,6 +72,7 @@ inline payloads::replica to_message(node_status const& s, std::optional<cluster_
                         .commit = s.commit.value,
                         .applied = s.applied.value};
     if (s.is_leader()) m.exposed = s.exposed;
+    m.pending = s.pending.has_value();
     auto& members = m.members.emplace();
     if (!view) {
         for (auto const& each : s.members)

@@ -110,7 +110,8 @@ private:
                                                      c.zone_of);
     }
     [[gnu::cold]] void fall_back(report const& now) {
-        auto decision = decide_fallback<typename Policies::terms>(request_, now, *view_, hints_);
+        auto decision =
+            decide_fallback<typename Policies::terms>(request_, now, *view_, hints_, program_.rule);
         if (auto* const answer = std::get_if<cluster_answer>(&decision))
             return finish(std::move(*answer));
         auto& order = std::get<approved_fallback<quorum>>(decision);
@@ -193,11 +194,11 @@ inline failure check_announcement(std::string announced_addresses::*which, std::
 
 template <class Policies>
 node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
-                        admin_hints const& hints,
-                        program_rule<quorum_of<Policies>> const& program = {}) {
+                        admin_hints const& hints, program_rule<quorum_of<Policies>> program = {}) {
     static_assert(
         std::constructible_from<boost::asio::any_io_executor, typename Policies::executor>,
         "admin_server: the node's executor must be convertible to asio::any_io_executor");
+    program.rule = engine->rule();
     node_handle h;
     h.executor = engine->executor();
     h.group = engine->group();

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <quorate/driver/rule_keeper.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/membership/deciders.hpp>
 #include <quorate/membership/report.hpp>
@@ -128,10 +129,9 @@ cluster_view view_of(membership_report<Quorum> const& r, node_status const& stat
     v.quorum = service::view_of(r.configuration);
     v.system = v.quorum.systems.front().text;
     auto const& current = r.configuration.current;
-    if (!*current.sole_voter) v.lease = quorums::lease_of(current.quorum);
-    else if (!r.configuration.target)
-        v.system_warning = sole_voter_text(*current.sole_voter, current.quorum,
-                                           [&](node_id id) { return current.find(id); });
+    v.is_pending = driver::is_pending(&r.configuration);
+    if (!v.is_pending) v.lease = quorums::lease_of(current.quorum);
+    else v.system_warning = status.pending ? *status.pending : to_string(errc::voters_pending);
     if (r.configuration.target) v.change = membership::to_text(r.configuration);
     v.level = r.level;
     v.level_possible = r.level_possible;

@@ -8,6 +8,7 @@
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/driver/rule_keeper.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/preferred_leader.hpp>
@@ -153,12 +154,23 @@ private:
         auto const is_member = [&](node_id id) { return find(id) != nullptr; };
         auto const& pending = wanted_.quorum.members();
         if (std::ranges::empty(pending) || !std::ranges::all_of(pending, is_member))
-            note_ = sole_voter_text(sole_voter(), wanted_.quorum, is_member);
-        else if (r.learner || r.spare)
+            note_ = pending_note();
+        else if ((r.learner || r.spare) && std::ranges::count(pending, r.id) != 0)
             return name(r.id) + " is the last missing voter of the pending system " +
                    system_text(wanted_.quorum) + ", so it would vote; add it without " +
                    (r.spare ? "'spare'" : "'learner'") + ", or with another ID";
         return "";
+    }
+    [[gnu::cold]] std::string pending_note() const {
+        std::vector<node_id> missing;
+        for (node_id const id : wanted_.quorum.members())
+            if (std::ranges::count(wanted_.members, id, &wanted_member::id) == 0)
+                missing.push_back(id);
+        bool const awaits = !missing.empty() && id_list::make(wanted_.quorum.members());
+        return codecs::concat(
+            {"the cluster serves no clients until ",
+             awaits ? "the nodes " + membership::ids_text(missing) + " are members, or " : "",
+             "you name its voters with the command ", system_commands()});
     }
     std::string remove(cluster_request const& r) {
         if (!find(r.id) && !votes(r.id))
@@ -299,10 +311,14 @@ private:
         note_ = name(r.id) + (r.plan ? " would be in " : " is now in ") +
                 (r.zone.empty() ? "no zone" : "zone " + r.zone);
         if (auto const& own = reported(r.id)->announced_zone; !own.empty() && own != r.zone)
-            note_ += "; but it announces zone " + own +
-                     ", which a running autopilot stores again: also change its --zone";
+            note_ +=
+                "; but it announces zone " + own +
+                (driver::depends_on_zone(program_.rule, now_.configuration.current, r.id, r.zone)
+                     ? ": change its --zone before it starts again"
+                     : ", which a running autopilot stores again: also change its --zone");
         if (!follower_.applies() || !votes(r.id)) return "";
         auto const bad = follow_rule_if_moved(r.id);
+        if (!bad.empty()) wanted_.source = system_source::given;
         return bad.empty() || r.force ? "" : bad + "; 'force' stores the zone and keeps the system";
     }
     std::string pause(cluster_request const& r) {
@@ -340,7 +356,25 @@ private:
             if (std::find(next.begin(), next.end(), id) == next.end())
                 gone += (gone.empty() ? "" : ", ") + std::to_string(id.value);
         if (!gone.empty()) note_ = "these nodes become learners: " + gone;
+        wanted_.source = system_source::given;
+        if (sole_voter()) note_way_back();
         return "";
+    }
+    /// An order ends the return of the voters that a pending cluster awaits.
+    [[gnu::cold]] void note_way_back() {
+        auto const& awaited = now_.configuration.current.quorum;
+        auto const& ids = awaited.members();
+        if (!id_list::make(ids) || awaited == wanted_.quorum) return;
+        cluster_request back{.verb = cluster_verb::rule};
+        back.voters.assign(ids.begin(), ids.end());
+        if (program_.rule && std::ranges::is_permutation(ids, wanted_.quorum.members()) &&
+            program_.rule.value_for(follower_.voters(back.voters, true)).system)
+            return;
+        bool const uses_text = !program_.rule && gates_of_system(awaited);
+        add_note(
+            "the awaited system no longer comes by itself; once its voters are members, set "
+            "it with: quoratectl " +
+            (uses_text ? "system '" + system_text(awaited) + "'" : to_text(back)));
     }
     /// An interrupted move is stored in the log, so the next leader completes or undoes it. It
     /// never leaves both nodes as members.
@@ -359,6 +393,7 @@ private:
             auto moved = sole_voter() ? std::nullopt : with_seat_moved(wanted_.quorum, r.id, r.to);
             if (!moved) return needs_system(r.id);
             wanted_.quorum = std::move(*moved);
+            wanted_.source = system_source::derived;
         }
         auto* m = find(r.id);
         if (!m) m = &wanted_.members.emplace_back();
@@ -454,6 +489,7 @@ private:
             return "the servers would not be a majority of the voters without the witnesses: first "
                    "add a server, or use the command 'system' to take the vote from a witness";
         wanted_.quorum = std::move(*q);
+        wanted_.source = system_source::given;
         return "";
     }
 
@@ -491,7 +527,8 @@ private:
     /// Returns why the rule has no value for these voters, or an empty string.
     [[gnu::cold]] std::string follow_rule(std::vector<node_id> const& ids) {
         auto const all = new_voters(ids, is_provisional());
-        auto value = follower_.value_for(all);
+        auto value = is_provisional() ? driver::first_value(program_.rule, all, wanted_.quorum)
+                                      : follower_.value_for(all);
         if (!value.system) return value.why_not;
         wanted_.quorum = std::move(*value.system);
         store_zones(all);
@@ -533,10 +570,7 @@ private:
                (wants_witness ? "witness" : "server") + " with an empty directory";
     }
     std::string needs_system(node_id id) const {
-        auto const& current = now_.configuration.current;
-        if (sole_voter())
-            return sole_voter_text(sole_voter(), current.quorum,
-                                   [&](node_id each) { return current.find(each); });
+        if (sole_voter()) return pending_note();
         return "the quorum system " + system_text(now_.configuration.current.quorum) +
                " cannot be adjusted automatically: first use the command " + system_commands() +
                " to set a new one " + (votes(id) ? "without " : "with ") + name(id);

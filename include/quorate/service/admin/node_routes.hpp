@@ -166,7 +166,7 @@ inline constexpr route_row single_node_routes[] = {
     {route_scope::port, route_method::probe, "/ready", right::none, on_node<probe_node<true>>,
      "200 if the node accepts requests, otherwise 503."},
     {route_scope::port, route_method::probe, "/healthy", right::none, on_node<probe_node<false>>,
-     "Like `/ready`, but also 200 for a working witness."},
+     "Like `/ready`, but also 200 for a working witness, and while the cluster is pending."},
     {route_scope::port, route_method::get, "/metrics", right::read, on_node<get_node_metrics>,
      "The node's metrics, for Prometheus."},
 };

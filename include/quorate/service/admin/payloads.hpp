@@ -125,6 +125,8 @@ struct status {
     flag not_compared{};
     /// Absent unless the state machine reports damage to its database.
     text damage{};
+    /// What a pending cluster waits for, and how to accept less. Absent if it serves clients.
+    text pending{};
     /// The value of `--name`. Absent if the node has none.
     text cluster_name{};
     /// Why the last reload of an access file or a certificate failed. Absent unless it did.
@@ -323,6 +325,7 @@ struct replica {
     std::optional<std::vector<replica_member>> members{};
     std::optional<std::string> trouble{}, text{}, system{};
     flag exposed{};  ///< only a leader knows
+    flag pending{};  ///< the group serves no clients until it has its voters
 };
 
 /// GET /v1/groups

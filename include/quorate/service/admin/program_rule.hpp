@@ -15,7 +15,7 @@ namespace quorate::inline v1::service {
 /// neither throws.
 template <class Quorum>
 struct program_rule {
-    piloting::rule_function rule{};
+    ruling::shared_rule<Quorum> rule{};  ///< the node's; `make_handle` sets it
     /// For the command `rule` of a program without a rule; see `serve_options::first_quorum`.
     std::function<piloting::rule_value<Quorum>(std::vector<first_member> const&)> first_quorum{};
 };

@@ -33,24 +33,6 @@ using quorums::outer_thresholds;
 using quorums::system_gates;
 using quorums::system_text;
 
-/// What a cluster with a sole voter waits for, if `is_member(node_id)` says who is a member.
-template <class Quorum, class IsMember>
-[[gnu::cold]] std::string sole_voter_text(node_id voter, Quorum const& pending,
-                                          IsMember is_member) {
-    auto const head = "node " + std::to_string(voter.value) + " votes alone until ";
-    if (!id_list::make(pending.members()))
-        return head +
-               "a quorum system is set: add servers, and run `quoratectl system`, or `quoratectl "
-               "rule ID...` if the program has a first_quorum";
-    std::vector<node_id> missing;
-    for (node_id const id : pending.members())
-        if (!is_member(id)) missing.push_back(id);
-    return head + "nodes " + membership::ids_text(missing) + " are members, and then " +
-           system_text(pending) +
-           " decides; to choose other voters, run `quoratectl system`, or `quoratectl rule ID...` "
-           "if the program has a first_quorum";
-}
-
 /// Replaces `system` by the one in the text. Returns what is wrong, or an empty string.
 template <class Quorum>
 std::string read_system(std::string_view text, Quorum& system, admin_hints const& hints = {}) {

@@ -252,11 +252,12 @@ private:
         if (reply.error != errc::outcome_unknown && is_temporary(reply.error)) return reply.error;
         return driver::as_error_code(reply.error, server_line(reply.error, chars_of(reply.value)));
     }
-    /// Only `queue_full` needs the server's text, to tell a full disk from overload. Other texts
-    /// may name a group, and would soon fill the table of `as_error_code`.
+    /// The server's text tells a full disk from overload, and how to open a pending cluster. Other
+    /// texts may name a group, and would soon fill the table of `as_error_code`.
     static std::string rejection_line(reply_message const& reply) {
-        return server_line(reply.error,
-                           reply.error == errc::queue_full ? chars_of(reply.value) : "");
+        bool const needs_text =
+            reply.error == errc::queue_full || reply.error == errc::voters_pending;
+        return server_line(reply.error, needs_text ? chars_of(reply.value) : "");
     }
     std::string timeout_line(std::string const& trouble) const {
         auto line = "the deadline has passed; " + trouble;

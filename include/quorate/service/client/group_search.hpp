@@ -90,7 +90,8 @@ public:
     void take_view(link_id link, view_message const& view, client_router& router, instant now) {
         // (rule: given-addresses-stay)
         if (router.cluster() && view.cluster && view.cluster != router.cluster())
-            return take_error(link, errc::wrong_cluster, router, now, view.cluster);
+            return take_error(link, errc::wrong_cluster, router, now,
+                              view.is_ready ? view.cluster : cluster_id{});
         if (auto* const c = find(link)) *c = {.link = link, .asked = c->asked};
         router.take_view(link, view, now);
         if (view.members.empty() || !(view.is_ready || members_.empty())) return;

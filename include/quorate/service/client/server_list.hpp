@@ -44,6 +44,7 @@ public:
         bool was_reached = false;  ///< the connection that ended last had an answer
         /// The cluster that a server there has named since `begin_round`; it may be none.
         std::optional<cluster_id> named{};
+        bool is_ready = false;  ///< that server, which it is not in a pending cluster
     };
 
     server_list(client_options const& o, std::uint64_t seed)
@@ -75,7 +76,10 @@ public:
     /// Checks the server that has sent this view from that address, and learns its members.
     failure accept(server_address const& at, view_message const& view) {
         auto const check = book_.check(at, view.node, view.cluster);
-        if (auto* const e = find(at)) e->named = view.cluster;
+        if (auto* const e = find(at)) {
+            e->named = view.cluster;
+            e->is_ready = view.is_ready;
+        }
         if (check == server_check::other_cluster)
             return {
                 errc::wrong_cluster,
@@ -135,7 +139,8 @@ public:
             return e.has_failed || (e.named && !*e.named);
         };
         auto const found = std::ranges::find_if(entries_, [this](entry const& e) {
-            return !e.at.is_learned() && e.named && membership::is_successor(*e.named, cluster());
+            return !e.at.is_learned() && e.named && e.is_ready &&
+                   membership::is_successor(*e.named, cluster());
         });
         if (found == entries_.end() || !std::ranges::all_of(entries_, lacks_cluster)) return;
         book_.follow(found->named.value_or(cluster_id{}));

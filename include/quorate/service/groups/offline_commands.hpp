@@ -42,9 +42,11 @@ struct offline_host {
             return program.make_machine({group, o.directory});
         };
     }
-    /// The quorum system in which this host is the only voter; see `quorum_of_one`.
-    quorum_of<Policies> alone() const {
-        return service::quorum_of_one<quorum_of<Policies>>({options.id, {}}, {}, false);
+    driver::lone_start<quorum_of<Policies>> start(driver::awaits_voters when) const {
+        driver::lone_start<quorum_of<Policies>> first{
+            service::quorum_of_one<quorum_of<Policies>>({options.id, {}}, {})};
+        first.awaits = when;
+        return first;
     }
     int fail(std::string const& why) const {
         return print_error(names.program,
@@ -80,7 +82,8 @@ std::pair<std::map<group_id, lost_quorum_report>, failure> recover_on_threads(
         auto share = groups;
         std::erase_if(share,
                       [&](group_id g) { return hosting::thread_of(g, h.flags.threads) != i; });
-        auto [reports, bad] = hosting::recover_groups(own, share, h.alone(), writes);
+        auto [reports, bad] =
+            hosting::recover_groups(own, share, h.start(driver::awaits_voters::always), writes);
         if (bad && writes && !all.empty())
             bad.text += codecs::concat(
                 {"; ", all.size(),
@@ -137,6 +140,10 @@ int recover_groups_command(offline_host<Policies>& h) {
                     "Nothing was changed. Run this on each surviving host, and add --recover only "
                     "on the one whose log\nends in the highest term, and then at the highest "
                     "index. Read doc/groups_operation.md first."});
+    if (writes)
+        print_line(
+            {"These groups serve no clients until they have their replicas. To accept "
+             "fewer, run quoratectl open."});
     print_line({reports.size(), writes ? " groups recovered" : " groups to recover"});
     return 0;
 }
@@ -150,13 +157,16 @@ inline backups::restore_host_options restore_options_of(host_flags const& f) {
 
 inline char const* after_restore_text(process_options const& o) {
     if (o.members.empty())
-        return "This host is now the only voter of these groups. To add members, run quoratectl "
-               "add GROUPS HOSTS";
+        return "A group that had several voters serves no clients until quoratectl add GROUPS "
+               "HOSTS "
+               "has added them.\nTo accept other voters or fewer, run quoratectl open.";
     if (!is_listed(o))
         return "next: start this host without --restore. If the catalog knows these groups, choose "
                "this host's\ncopies (doc/groups_operation.md).";
     return "next: run the same restore on every other server of --found, and then start all hosts "
-           "without\n--restore. Their catalog adopts the groups, and replicates them.";
+           "without\n--restore. Their catalog adopts the groups, and each serves clients once it "
+           "has "
+           "its replicas.";
 }
 
 /// `--restore`.
@@ -174,7 +184,8 @@ int restore_groups_command(offline_host<Policies>& h) {
     auto const [groups, bad] = [&] {
         work_progress progress;
         progress_line const line{progress};
-        return backups::restore_groups(h.program.versions, o.backup, h.options, h.alone(),
+        return backups::restore_groups(h.program.versions, o.backup, h.options,
+                                       h.start(driver::awaits_voters::if_there_were_several),
                                        restored_address(o), progress, restore_options_of(h.flags),
                                        backups::trial_load::by(load));
     }();

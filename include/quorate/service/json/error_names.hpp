@@ -24,7 +24,7 @@ inline constexpr auto error_names = std::to_array<std::string_view>({
     "no_configuration", "certificate_invalid", "level_too_low", "position_unknown", "session_busy",
     "log_cut", "no_lease", "request_invalid", "request_too_large", "not_authenticated",
     "access_denied", "timed_out", "host_full", "quorum_in_reach", "no_election_quorum",
-    "log_behind",
+    "log_behind", "voters_pending",
     // clang-format on
 });
 

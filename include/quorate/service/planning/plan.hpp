@@ -25,7 +25,8 @@ enum class step_kind : std::uint8_t {
     address,
     remove,
     priority,
-    transfer
+    transfer,
+    open
 };
 
 /// What is done to one group. Every step may be repeated.

@@ -161,7 +161,8 @@ private:
         for (auto const& r : ranges)
             if (r.first == r.last && !seen_.groups.contains({r.first}))
                 plan_.obstacles.push_back(unless_missing({r.first}, "no host has it"));
-        if (selected_ == 0 && plan_.obstacles.empty() && !is(host_verb::upgrade))
+        if (selected_ == 0 && plan_.obstacles.empty() && !is(host_verb::upgrade) &&
+            !is(host_verb::open))
             plan_.refusal = unless_missing({}, "no host has any of these groups");
     }
 
@@ -350,6 +351,7 @@ private:
         if (moves) return move(g, group);
         if (is(host_verb::add)) return add(g, guide);
         if (is(host_verb::upgrade)) return upgrade(g, group);
+        if (is(host_verb::open)) return open(g, guide);
         if (is(host_verb::backup)) return back_up(g, group);
         if (is(host_verb::address)) return update_address(g, guide);
         destroy(g, group);
@@ -413,6 +415,18 @@ private:
             edit.address = seen_.hosts.at(edit.id).address;
             ++load_[edit.id];
         }
+        plan_.steps.push_back(std::move(s));
+    }
+
+    void open(group_id g, seen_replica const& guide) {
+        if (!guide.is_pending) return void(++plan_.unchanged);
+        if (guide.is_changing) return plan_.wait(g, "a membership change is unfinished");
+        auto servers = guide.members;
+        std::erase_if(servers, [&](node_id id) { return guide.has_witness(id); });
+        step s{.kind = step_kind::open, .group = g, .at = {guide.host}, .to = servers};
+        s.edits = {{.verb = cluster_verb::system}};
+        s.edits.front().system = "majority of (" + ids_text(servers) + ")";
+        s.edits.front().force = request_.force;
         plan_.steps.push_back(std::move(s));
     }
 

@@ -28,6 +28,7 @@ enum class host_verb : std::uint8_t {
     remove,
     priority,
     transfer,
+    open,
 };
 
 struct host_request {

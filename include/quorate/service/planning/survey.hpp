@@ -79,6 +79,7 @@ struct seen_replica {
     bool is_exposed = false;           ///< only a leader knows
     std::vector<node_id> newest_on{};  ///< while exposed; empty if any server may be needed
     std::optional<std::vector<node_id>> may_fail{};  ///< any one voter of these, says the leader
+    bool is_pending = false;                         ///< the group serves no clients
 
     bool runs() const { return state == "running"; }
     /// It waits for its group to be created, or to admit it.

@@ -68,6 +68,7 @@ inline std::vector<cluster_request> edits_to_add(group_id g, seen_replica const&
     if (spreads && !now.priorities.empty())
         edits.push_back({.verb = priority, .id = now.priorities.begin()->first, .priority = 0});
     for (auto const id : hosts) {
+        if (now.is_pending && now.has_member(id)) continue;  // all get their votes together
         edits.push_back({.verb = now.has_member(id) ? promote : add, .id = id});
         if (!now.has_member(id) && seen.is_witness(id)) edits.back().witness = true;
     }

@@ -132,9 +132,8 @@ inline void make_start_mode(flag_row& row) {
     t.group(flag_headings::actions);
     make_start_mode(t.add("--restore", backup, help, read_backup, flag_kind::action));
     t.add("--skip-ahead", "N",
-          "with --restore, continues N log entries and N terms after the backup, so that fencing "
-          "tokens do not repeat. Choose more than the old cluster can have written since, such as "
-          "1000000000",
+          "with --restore, continues at least N log entries and N terms after the backup. A "
+          "restore skips ahead by the clock anyway, so this is needed only if that was wrong",
           large_number_into(o.skip_ahead), flag_kind::action);
 }
 

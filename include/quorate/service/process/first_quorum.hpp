@@ -8,6 +8,8 @@
 #include <functional>
 #include <optional>
 #include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/calls/without_exception.hpp>
+#include <quorate/driver/lone_start.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
 #include <quorate/node/start.hpp>
@@ -15,7 +17,6 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/service/admin/system_text.hpp>
 #include <quorate/service/process/options.hpp>
-#include <quorate/service/process/without_exception.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -33,47 +34,18 @@ inline constexpr char const* no_first_quorum =
     "this program's quorum type cannot express a majority of the first members: its developer must "
     "choose their quorum system in serve_options::first_quorum";
 
-/// What to do with the other servers after a restore or a recovery.
+/// The last lines after a restore or a recovery: how to start the other servers, and when the
+/// cluster serves clients.
 inline std::string further_nodes_text(process_options const& o, program_names const& names,
-                                      bool has_rule = false) {
-    if (o.starts_automatically())
-        return "Start each further server with its usual command and an empty directory. Once all "
-               "voters run, the\nautopilot sets the old quorum system again, or that of the list "
-               "if the members differ. If voters\nare gone for good, choose others with " +
-               names.tool + (has_rule ? " rule" : " system") + ".\n";
-    return "Start each further node with " + names.program + " --join, and add it with " +
-           names.tool + " add.\n";
-}
-
-/// Whether a restore or a recovery with this system leaves the node as the sole voter.
-template <class Quorum>
-bool needs_sole_voter(Quorum const& alone, node_id id) {
-    auto const& voters = alone.members();
-    return std::ranges::size(voters) != 1 || *std::ranges::begin(voters) != id;
-}
-
-/// The last lines after a restore or a recovery: how to set the quorum system of the old cluster's
-/// configuration entry again.
-template <class Quorum>
-std::string first_quorum_warning(std::string const& tool, bytes_view old_configuration,
-                                 bool has_rule = false, bool is_sole_voter = false) {
-    std::string const head = "The old cluster's quorum system is not kept. ";
-    auto const old = membership::quorum_system_in<Quorum>(old_configuration);
-    if (is_sole_voter)
-        return "This node votes alone" +
-               (old ? " until the nodes " + membership::ids_text(old->members()) +
-                          " are members. Then the old quorum system\ndecides again"
-                    : "") +
-               ". To choose other voters, add them, and run " + tool + " rule ID...\n";
-    if (has_rule) return head + "A majority decides until the voters allow the\nprogram's rule.\n";
-    if (!old) return head + "Choose a new one with " + tool + " system.\n";
-    if (!gates_of_system(*old))
-        return head + "It has no text form. Add the other members, and run\n" + tool +
-               " rule ID... if the program has a first_quorum. Otherwise the program itself must "
-               "set\nit again with async_change_membership.\n";
-    return head +
-           "Add the other members, and set it again (with their new IDs, if those differ):\n    " +
-           tool + " system '" + system_text(*old) + "'\n";
+                                      bool is_pending) {
+    auto const how =
+        o.starts_automatically()
+            ? "Start each further server with its usual command and an empty directory.\n"
+            : "Start each further node with " + names.program + " --join, and add it with " +
+                  names.tool + " add.\n";
+    if (!is_pending) return how;
+    return how + "The cluster serves no clients until it has its voters again. " + names.tool +
+           " members shows what it\nwaits for, and the command that accepts less.\n";
 }
 
 /// The quorum system of a cluster that is bootstrapped, or restored or recovered with one member.
@@ -99,7 +71,7 @@ template <class Quorum>
 piloting::rule_value<Quorum> chosen_quorum(std::vector<first_member> const& voters,
                                            quorum_choice<Quorum> const& choice) {
     std::optional<Quorum> system;
-    auto why_not = without_exception("the program's first_quorum", [&] {
+    auto why_not = driver::without_exception("the program's first_quorum", [&] {
         system = service::first_quorum(voters, choice);
         if (!system) return no_first_quorum;
         if (id_list::make(system->members())) return "";
@@ -108,16 +80,34 @@ piloting::rule_value<Quorum> chosen_quorum(std::vector<first_member> const& vote
     return {why_not.empty() ? std::move(system) : std::nullopt, std::move(why_not)};
 }
 
-/// The system that a restore or a recovery gets: the program's choice if that has just this member,
-/// or else the default. If the type has no such value, the node will be the sole voter.
+/// The program's choice for this one member if that has no other, or else the default. A default
+/// value if the type has none with one member.
 template <class Quorum>
-Quorum quorum_of_one(first_member const& only, quorum_choice<Quorum> const& choice, bool has_rule) {
+Quorum quorum_of_one(first_member const& only, quorum_choice<Quorum> const& choice) {
     for (auto const& each : {choice, quorum_choice<Quorum>{}}) {
         auto const q = service::chosen_quorum({only}, each).system;
-        if (!q || needs_sole_voter(*q, only.id)) continue;
-        return has_rule ? piloting::provisional_majority({only.id}, *q).value_or(*q) : *q;
+        if (q && std::ranges::size(q->members()) == 1 && *q->members().begin() == only.id)
+            return *q;
     }
     return {};
+}
+
+/// How `--restore` or `--recover-lost-quorum` starts the cluster. Only a backup of one voter serves
+/// at once, and only if the program has no rule, and the list no other voter.
+template <class Quorum>
+driver::lone_start<Quorum> lone_start_of(process_options const& o,
+                                         quorum_choice<Quorum> const& choice, bool has_rule) {
+    driver::lone_start<Quorum> start{service::quorum_of_one({o.id, o.peer}, choice)};
+    bool const lists_others = std::ranges::any_of(
+        o.members, [&](first_member const& m) { return !m.spare && m.id != o.id; });
+    start.awaits = has_rule || lists_others || o.mode == start_mode::recover
+                       ? driver::awaits_voters::always
+                       : driver::awaits_voters::if_there_were_several;
+    if (lists_others) start.instead_of_one = service::chosen_quorum(o.members, choice).system;
+    else if (has_rule && std::ranges::size(start.alone.members()) == 1)
+        start.instead_of_one = start.alone;
+    start.enables_zones = o.autopilot || !o.zone.empty();
+    return start;
 }
 
 }  // namespace quorate::inline v1::service

@@ -106,11 +106,10 @@ inline constexpr char const* bootstrap_after_restore =
 /// The node must outlive the calls of the table.
 template <class Policies>
 node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
-                          quorum_choice<quorum_of<Policies>> choice = {},
-                          piloting::rule_lookup<quorum_of<Policies>> follow = {}) {
+                          quorum_choice<quorum_of<Policies>> choice = {}) {
     using quorum = quorum_of<Policies>;
     namespace requests = driver::requests;
-    auto const start = [engine, choice = std::move(choice), follow = std::move(follow)](
+    auto const start = [engine, choice = std::move(choice)](
                            process_options const& o, callback<error_code, start_report> done) {
         using enum driver::start_call;
         auto const how = o.mode == start_mode::join   ? join
@@ -121,11 +120,11 @@ node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& 
         auto first = has_list ? service::first_quorum(o.members, choice) : quorum{};
         if (!first) return done(errc::configuration_invalid, {.text = no_first_quorum});
         if (!o.zone.empty()) engine->ask(requests::announce{&announced_addresses::zone, o.zone});
-        if (o.autopilot)
-            start_autopilot<void>(piloting::link_to(engine, follow), autopilot_options_of(o));
+        if (o.autopilot) start_autopilot<void>(piloting::link_to(engine), autopilot_options_of(o));
+        driver::start_terms const terms{!choice, has_list && o.may_have_data,
+                                        o.may_have_data ? nullptr : bootstrap_after_restore};
         ask_engine<requests::start<quorum>>(engine, std::move(done), how, o.members,
-                                            std::move(*first), failure{},
-                                            o.may_have_data ? nullptr : bootstrap_after_restore);
+                                            std::move(*first), terms);
     };
     return {
         start,

@@ -29,15 +29,15 @@ inline constexpr char const* before_recovery =
 /// error, or 3 if it only reported what may be lost because `--yes-lose-data` is missing. Blocks.
 template <class Policies>
 int recover_command(process_options const& o, program_names const& names,
-                    quorum_of<Policies> const& alone, bool has_rule = false) {
+                    driver::lone_start<quorum_of<Policies>> const& start) {
     typename Policies::log_store::options store;
     store.directory = o.directory;
-    auto result = look_at_lost_quorum<Policies>(store, o.id, alone);
+    auto result = driver::recover_store<Policies>(store, o.id, start, std::nullopt);
     if (!result.second && o.yes_lose_data) {
         system_entropy entropy;
         auto const fresh =
             membership::successor_of(result.first.old_cluster, {entropy(), entropy()});
-        result = recover_from_lost_quorum<Policies>(store, o.id, alone, fresh);
+        result = driver::recover_store<Policies>(store, o.id, start, fresh);
     }
     auto const& [report, bad] = result;
     if (bad) return print_error(names.program, bad.text);
@@ -46,13 +46,7 @@ int recover_command(process_options const& o, program_names const& names,
         std::printf(
             "%snext: start this node without --recover-lost-quorum. Wipe the directories of all "
             "other members.\n%s",
-            text.c_str(), further_nodes_text(o, names, has_rule).c_str());
-        if (o.starts_automatically()) return 0;
-        std::fputs(
-            first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view(),
-                                                      has_rule, needs_sole_voter(alone, o.id))
-                .c_str(),
-            stdout);
+            text.c_str(), further_nodes_text(o, names, true).c_str());
         return 0;
     }
     std::printf("%s%snothing was done; to recover, repeat this command with --yes-lose-data\n",

@@ -82,18 +82,13 @@ inline std::string refuse_restore(process_options const& o) {
     return "other nodes cannot connect to " + restored_address(o) + ": give --advertise HOST:PORT";
 }
 
-inline constexpr char const* after_listed_restore =
-    "Start each further server with its usual command, and with an empty directory or the same "
-    "backup.\nThey form one cluster, with the UUID of the restored voter that has the lowest ID. "
-    "Once all voters\nrun, the autopilot sets the old quorum system again, or that of the list if "
-    "the members differ.\n";
-
 /// Executes `--restore`, prints the result, and returns the exit code: 0, or 1 after an error.
 /// Blocks.
 template <class Policies>
 int restore_command(process_options const& o, program_names const& names,
-                    backups::state_versions versions, quorum_of<Policies> const& alone,
-                    offline_machine_maker const& make_machine, bool has_rule = false) {
+                    backups::state_versions versions,
+                    driver::lone_start<quorum_of<Policies>> const& start,
+                    offline_machine_maker const& make_machine) {
     auto const& address = restored_address(o);
     if (auto const error = refuse_restore(o); !error.empty())
         return print_error(names.program, error);
@@ -109,26 +104,14 @@ int restore_command(process_options const& o, program_names const& names,
     auto const [report, bad] = [&] {
         progress_line const line{progress};
         auto pipe = piped_backup(o.backup);
-        return pipe ? backups::restore(versions, *pipe, options, alone, address, progress, how,
+        return pipe ? backups::restore(versions, *pipe, options, start, address, progress, how,
                                        trial)
-                    : backups::restore(versions, o.backup, options, alone, address, progress, how,
+                    : backups::restore(versions, o.backup, options, start, address, progress, how,
                                        trial);
     }();
     if (bad) return print_error(names.program, bad.text);
-    std::printf(
-        "%snext: start this node without --restore.\n%s", backups::to_text(report).c_str(),
-        o.starts_automatically() ? after_listed_restore : further_nodes_text(o, names).c_str());
-    if (o.skip_ahead == 0)
-        std::puts(
-            "Log indexes and terms will repeat those that the old cluster used after the "
-            "backup.\nIf your program uses them as fencing tokens, empty the directory and "
-            "restore with --skip-ahead.");
-    if (o.starts_automatically()) return 0;
-    std::fputs(
-        first_quorum_warning<quorum_of<Policies>>(names.tool, report.old_configuration.view(),
-                                                  has_rule, needs_sole_voter(alone, o.id))
-            .c_str(),
-        stdout);
+    std::printf("%snext: start this node without --restore.\n%s", backups::to_text(report).c_str(),
+                further_nodes_text(o, names, *report.is_pending).c_str());
     return 0;
 }
 

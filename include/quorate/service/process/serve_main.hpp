@@ -45,7 +45,6 @@ public:
     served_node(server_process& process, served_program<Policies> const& program,
                 std::uint64_t entry_bytes_max)
         : process_{process}, program_{program}, entry_bytes_max_{entry_bytes_max} {
-        rule_.rule = function_of(program.rule, Policies::terms::elections_must_meet);
         // Otherwise `quoratectl rule` would replace an operator's system by the default majority.
         if (first_ || !service::majority_of<quorum>({node_id{1}}))
             rule_.first_quorum = [choice = first_](std::vector<first_member> const& voters) {
@@ -59,6 +58,7 @@ public:
     node_options<Policies> make_options(worker_pool::executor_type const& disk) {
         auto n = process_.make_node_options<Policies>(disk);
         n.leader_wait = std::chrono::milliseconds{process_.options().election_wait};
+        n.rule = service::shared_rule_of<quorum, typename Policies::terms>(program_.rule);
         usual_entry_bytes_ = std::exchange(n.entry_bytes_max, entry_bytes_max_);
         return n;
     }
@@ -67,6 +67,7 @@ public:
                      server_options& of_port) {
         auto const& o = process_.options();
         if (program_.configure) program_.configure(of_node, of_port);
+        rule_.rule = of_node.rule;
         if (rule_.rule)
             of_port.more_metrics = [differs = differs_, more = std::move(of_port.more_metrics)] {
                 return rule_metrics(*differs) + (more ? more() : "");
@@ -87,10 +88,8 @@ public:
                                          out);
     }
     node_controls controls(opened_port const&) const {
-        if (!rule_.rule) return controls_of(node_.engine, first_);
-        auto all = controls_of(node_.engine, first_, [rule = rule_.rule](auto const& report) {
-            return piloting::followed_rule(rule, report);
-        });
+        auto all = controls_of(node_.engine, first_);
+        if (!rule_.rule) return all;
         all.tick = [watcher = std::make_shared<rule_watcher>(
                         service::make_handle(node_.engine, {}, rule_), process_.log(), differs_)] {
             watcher->poll();
@@ -108,7 +107,7 @@ private:
     std::string choose_first_system(process_options const& o) {
         if (!rule_.rule || o.mode != start_mode::bootstrap) return "";
         if (first_) {
-            // A majority that the program has chosen must not have the form of a provisional one.
+            // A majority that the program has chosen must not look like a provisional one of 0.4.
             first_ = [choice = first_](std::vector<first_member> const& members) {
                 auto const q = choice(members);
                 if (!quorums::is_majority(q)) return q;
@@ -117,10 +116,7 @@ private:
             };
             return "";
         }
-        auto value = service::first_system_by<quorum>(rule_.rule, o);
-        if (!value.system) return value.why_not;
-        first_ = [system = *value.system](std::vector<first_member> const&) { return system; };
-        return "";
+        return service::refuse_first_voters(rule_.rule, o);
     }
 
     server_process& process_;

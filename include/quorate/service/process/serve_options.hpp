@@ -38,7 +38,7 @@ struct serve_options {
     /// More flags, such as `{"--limit", "N", "its help", service::number_into(limit)}`.
     std::vector<service::flag> flags{};
     /// The quorum system for the members of `--bootstrap`, and for the only member after
-    /// `--restore` or `--recover-lost-quorum`. By default a majority, or the type's `of(members)`.
+    /// `--restore` of a backup with one voter. By default a majority, or the type's `of(members)`.
     /// Without a `rule`, `quoratectl rule` calls it too, and reports an exception.
     std::function<quorum_of<policies>(std::vector<first_member> const&)> first_quorum{};
     /// Changes what the flags have set, before the node and its port are made.

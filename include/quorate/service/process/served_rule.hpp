@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/node/rule_maker.hpp>
 #include <quorate/observers/exposition.hpp>
 #include <quorate/piloting/rule_follower.hpp>
 #include <quorate/service/admin/node_handle.hpp>
@@ -25,38 +26,29 @@
 /// What a server process does with `serve_options::rule`.
 namespace quorate::inline v1::service {
 
-/// The result and its copies share the remembered values, so they belong to one thread.
-[[gnu::cold]] inline piloting::rule_function function_of(voting_rule const& rule,
-                                                         bool elections_must_meet) {
+/// The rule as a node takes it.
+template <class Quorum, class Terms>
+[[gnu::cold]] ruling::shared_rule<Quorum> shared_rule_of(voting_rule const& rule) {
     if (!rule) return {};
-    return [shared = std::make_shared<voting_rule>(rule), elections_must_meet](
-               std::vector<first_member> const& voters) -> piloting::rule_value<threshold_tree> {
-        auto [tree, why_not, uses_zones] = shared->make(voters, elections_must_meet);
-        return {why_not.empty() ? std::optional{tree} : std::nullopt, std::move(why_not),
-                uses_zones};
-    };
+    return ruling::share_rule<Quorum, Terms>(
+        [own = rule](std::vector<first_member> const& voters, bool elections_must_meet) mutable {
+            return own.make(voters, elections_must_meet);
+        });
 }
 
-/// The quorum system for the list of `--bootstrap` or `--found`, or why the server must not start.
-///
-/// The zones are not known before the servers have met. If the rule asks about them, the cluster
-/// begins with a provisional majority, which its leader replaces. Without a value, so does one
-/// server, since it can only grow, and so does `--found`, whose list must not keep a server with
-/// data from starting. All servers that start get the same result, whatever their own zones are.
+/// Why the server must not start with the list of `--bootstrap`; empty if it may. Without a value,
+/// a cluster is founded pending if zones may still give it one, or if it has one server, which can
+/// only grow. So is one of `--found`, whose list must not keep a server with data from starting.
 template <class Quorum>
-[[gnu::cold]] piloting::rule_value<Quorum> first_system_by(piloting::rule_function const& rule,
-                                                           process_options const& o) {
+[[gnu::cold]] std::string refuse_first_voters(ruling::shared_rule<Quorum> const& rule,
+                                              process_options const& o) {
     auto voters = o.members;
     std::erase_if(voters, [](first_member const& m) { return m.spare; });
-    auto value = piloting::apply_rule<Quorum>(rule, voters);
-    if (value.system && !value.uses_zones) return value;
+    auto const value = rule.value_for(voters);
     bool const may_get_zones = value.uses_zones && !o.zone.empty();
-    if (!value.system && !may_get_zones && !o.may_have_data && 1 < voters.size())
-        return {std::nullopt, "--bootstrap: " + value.why_not +
-                                  (value.uses_zones ? "; give --zone to every server" : "")};
-    std::vector<node_id> ids(voters.size());
-    std::ranges::transform(voters, ids.begin(), &first_member::id);
-    return {piloting::provisional_majority<Quorum>(ids), no_first_quorum};
+    if (value.system || may_get_zones || o.may_have_data || voters.size() <= 1) return "";
+    return "--bootstrap: " + value.why_not +
+           (value.uses_zones ? "; give --zone to every server" : "");
 }
 
 /// The metrics of a program that names a rule.
@@ -69,8 +61,8 @@ inline std::string rule_metrics(bool differs) {
 }
 
 /// Logs when the cluster does not decide by the program's rule. At the leader, it replaces a
-/// provisional majority once the voters allow the rule. It belongs to the node's thread, and the
-/// log must outlive the node.
+/// provisional majority of quorate 0.4 once the voters allow the rule. It belongs to the node's
+/// thread, and the log must outlive the node.
 class rule_watcher : public std::enable_shared_from_this<rule_watcher> {
 public:
     /// Keeps `differs` up to date, for `rule_metrics`.
@@ -91,7 +83,7 @@ private:
         });
     }
     void on_members(cluster_answer const& a) {
-        if (!a.view || !a.view->committed || !a.view->change.empty()) return;
+        if (!a.view || !a.view->committed || !a.view->change.empty() || a.view->is_pending) return;
         auto const& v = *a.view;
         *differs_ = !v.system_warning.empty();
         if (std::exchange(warning_, v.system_warning) != v.system_warning) {

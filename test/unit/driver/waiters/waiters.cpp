@@ -76,7 +76,8 @@ struct fixture {
     node_options<policies> options = room_for_two_reads();
     driver::store_lane<log_stores::memory> disk{options.store};
     driver::machine_lane<policies> lane{driver::hosted_machine::host(machine{}), disk, options};
-    driver::waiters<policies, no_endpoint> waiters{endpoint, disk, lane, options};
+    node_status status;
+    driver::waiters<policies, no_endpoint> waiters{endpoint, disk, lane, options, status};
     std::optional<errc> ended[4];
 
     fixture() { waiters.begin_batch({}); }

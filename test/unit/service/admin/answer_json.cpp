@@ -95,7 +95,8 @@ BOOST_AUTO_TEST_CASE(the_bodies_keep_their_released_fields) {
                R"({"group":7,"trouble":null,"text":"it is starting"},{"group":8,"cluster":null,)"
                R"("state":"running","role":"follower","term":0,"leader":1,"resting":false,)"
                R"("commit":0,"applied":0,"level":null,"level_known":null,"changing":null,)"
-               R"("members":[],"trouble":null,"text":null,"system":null,"exposed":null})");
+               R"("members":[],"trouble":null,"text":null,"system":null,"exposed":null,)"
+               R"("pending":false})");
 }
 
 BOOST_AUTO_TEST_CASE(the_bodies_of_other_releases_are_read) {

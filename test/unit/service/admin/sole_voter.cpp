@@ -48,9 +48,11 @@ std::string outcome_of(std::vector<std::string> const& words) {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(the_view_shows_one_voter_and_what_it_waits_for) {
-    auto const view = service::view_of(restored(), {});
+    quorate::node_status status;
+    status.pending.get_or_make("it waits");
+    auto const view = service::view_of(restored(), status);
     BOOST_TEST(view.system == "majority of (2)");
-    BOOST_TEST(view.system_warning.starts_with("node 2 votes alone until nodes {3} are members"));
+    BOOST_TEST(view.system_warning == "it waits");
     BOOST_TEST(view.quorum.systems.front().vacant.empty());
     BOOST_TEST(service::dispensable_voters(view).empty());
 }
@@ -60,9 +62,10 @@ BOOST_AUTO_TEST_CASE(only_the_last_missing_voter_or_another_system_ends_it) {
     BOOST_TEST(outcome_of({"ADD", "4", "h:4"}) == "{2}");
     BOOST_TEST(outcome_of({"REMOVE", "1"}) == "{2}");
     BOOST_TEST(outcome_of({"SYSTEM", "majority of (1,2)"}) == "{1, 2}");
+    BOOST_TEST(outcome_of({"ZONE", "1", "east"}) == "{2}");
     BOOST_TEST(outcome_of({"ADD", "3", "h:3", "LEARNER"}).starts_with("node 3 is the last"));
-    BOOST_TEST(outcome_of({"PROMOTE", "1"}).starts_with("node 2 votes alone"));
-    BOOST_TEST(outcome_of({"REMOVE", "2"}).starts_with("node 2 votes alone"));
+    BOOST_TEST(outcome_of({"PROMOTE", "1"}).starts_with("the cluster serves no clients until"));
+    BOOST_TEST(outcome_of({"REMOVE", "2"}).starts_with("the cluster serves no clients until"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -36,10 +36,27 @@ BOOST_AUTO_TEST_CASE(a_restore_ignores_a_choice_that_is_not_for_its_one_member) 
     quorate::first_member const only{{2}, "b:1"};
     auto const of_two = [](auto const&) { return weighted::of({{1, 1}, {2, 1}}); };
     auto const throws = [](auto const&) -> weighted { throw std::runtime_error{"three only"}; };
-    BOOST_TEST(system_text(quorum_of_one<weighted>(only, of_two, false)) == "majority of (2)");
-    BOOST_TEST(system_text(quorum_of_one<weighted>(only, throws, false)) == "majority of (2)");
+    BOOST_TEST(system_text(quorum_of_one<weighted>(only, of_two)) == "majority of (2)");
+    BOOST_TEST(system_text(quorum_of_one<weighted>(only, throws)) == "majority of (2)");
     BOOST_TEST(chosen_quorum<weighted>({only}, throws).why_not ==
                "the program's first_quorum threw: three only");
+}
+
+BOOST_AUTO_TEST_CASE(only_a_restore_without_a_rule_or_other_listed_voters_may_serve_at_once) {
+    using quorate::majority;
+    using enum quorate::driver::awaits_voters;
+    process_options o;
+    o.id = {2};
+    o.mode = start_mode::restore;
+    o.members = {{{2}, "b:1"}, {.id = {3}, .address = "c:1", .spare = true}};
+    BOOST_TEST((lone_start_of<majority>(o, {}, false).awaits == if_there_were_several));
+    BOOST_TEST((lone_start_of<majority>(o, {}, true).awaits == always));
+    o.members.push_back({{4}, "d:1"});
+    BOOST_TEST((lone_start_of<majority>(o, {}, false).awaits == always));
+    BOOST_TEST((lone_start_of<majority>(o, {}, false).instead_of_one == majority::of(2, 4)));
+    o.members.clear();
+    o.mode = start_mode::recover;
+    BOOST_TEST((lone_start_of<majority>(o, {}, false).awaits == always));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

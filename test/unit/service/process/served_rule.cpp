@@ -30,8 +30,9 @@ using words = std::vector<std::string>;
 
 bool by_majority(votes v) { return v.count() * 2 > v.total(); }
 bool in_two_zones(votes v) { return by_majority(v) && v.zones() >= 2; }
-quorate::piloting::rule_function function_of(quorate::voting_rule const& rule = in_two_zones) {
-    return service::function_of(rule, true);
+template <class Terms = quorate::sequential_terms>
+quorate::ruling::shared_rule<quorum> function_of(quorate::voting_rule const& rule = in_two_zones) {
+    return service::shared_rule_of<quorum, Terms>(rule);
 }
 
 constexpr char const* needs_west = "2 of (3, 1 of (1, 2))";
@@ -155,38 +156,40 @@ BOOST_AUTO_TEST_CASE(a_rule_is_checked_for_the_term_policy_and_may_throw) {
     std::vector<quorate::first_member> const two{{{1}, "h:1"}, {{2}, "h:2"}};
     quorate::voting_rule const anyone_elects{[](votes v) { return v.count() == v.total(); },
                                              [](votes v) { return v.count() >= 1; }};
-    BOOST_TEST(has(service::function_of(anyone_elects, true)(two).why_not, "unsafe"));
-    BOOST_TEST(service::function_of(anyone_elects, false)(two).system.has_value());
+    BOOST_TEST(has(function_of(anyone_elects).value_for(two).why_not, "unsafe"));
+    BOOST_TEST(
+        function_of<quorate::distinct_terms>(anyone_elects).value_for(two).system.has_value());
     auto const throws = [](votes) -> bool { throw std::runtime_error{"a bug"}; };
-    BOOST_TEST(function_of(throws)(two).why_not == "it threw: a bug");
+    BOOST_TEST(function_of(throws).value_for(two).why_not.ends_with("it threw: a bug"));
 }
 
-BOOST_AUTO_TEST_CASE(a_first_system_is_provisional_only_if_it_cannot_be_known) {
+BOOST_AUTO_TEST_CASE(a_provisional_majority_stays_until_each_voter_has_a_zone) {
+    auto const is_due = [](char const* zones) {
+        auto const now = report_of(provisional({{1}, {2}, {3}}), zones);
+        auto view = service::view_of(now, {});
+        auto const function = function_of();
+        service::describe_rule(view, quorate::piloting::rule_follower{function, now});
+        return view.is_rule_due;
+    };
+    BOOST_TEST(!is_due("ew-"));
+    BOOST_TEST(is_due("eww"));
+}
+
+BOOST_AUTO_TEST_CASE(a_bootstrap_is_refused_only_if_nothing_can_give_the_rule_a_value) {
     service::process_options o;
     o.id = {1};
     o.members = {{{1}, "h:1"}, {{2}, "h:2"}, {{3}, "h:3"}};
-    auto const first = [&](quorate::voting_rule const& rule) {
-        return service::first_system_by<quorum>(function_of(rule), o);
+    auto const refusal = [&](quorate::voting_rule const& rule) {
+        return service::refuse_first_voters(function_of(rule), o);
     };
-    auto const waiting = provisional({{1}, {2}, {3}});
-    BOOST_TEST(has(first(in_two_zones).why_not, "give --zone"));
+    BOOST_TEST(has(refusal(in_two_zones), "give --zone"));
     o.may_have_data = true;
-    BOOST_TEST((first(in_two_zones).system == waiting));
+    BOOST_TEST(refusal(in_two_zones) == "");
     o.may_have_data = false;
     o.zone = "e";
-    BOOST_TEST((first(in_two_zones).system == waiting));
-    BOOST_TEST((first([](votes v) {
-                    return by_majority(v) && v.zones() == v.total_zones();
-                }).system == waiting));
-    // Without zones, in one zone and in three, these are plain majorities.
-    BOOST_TEST((first([](votes v) {
-                    return by_majority(v) && (v.total_zones() != 2 || v.zones() == 2);
-                }).system == waiting));
-    BOOST_TEST((first([](votes v) {
-                    return by_majority(v) && (v.total_in_zone("w") == 0 || v.in_zone("w") != 0);
-                }).system == waiting));
-    BOOST_TEST(has(first([](votes v) { return v.has(11); }).why_not, "node 11"));
-    BOOST_TEST((first(by_majority).system == quorum{majority::of(1, 2, 3)}));
+    BOOST_TEST(refusal(in_two_zones) == "");
+    BOOST_TEST(has(refusal([](votes v) { return v.has(11); }), "node 11"));
+    BOOST_TEST(refusal(by_majority) == "");
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,13 +1,13 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_PROCESS_WITHOUT_EXCEPTION_HPP
-#define QUORATE_SERVICE_PROCESS_WITHOUT_EXCEPTION_HPP
+#ifndef QUORATE_DRIVER_CALLS_WITHOUT_EXCEPTION_HPP
+#define QUORATE_DRIVER_CALLS_WITHOUT_EXCEPTION_HPP
 
 #include <boost/config.hpp>
 #include <exception>
 #include <string>
 
-namespace quorate::inline v1::service {
+namespace quorate::inline v1::driver {
 
 /// Returns the result of `call`, or a line about its exception that begins with `subject`.
 template <class Call>
@@ -25,6 +25,6 @@ std::string without_exception([[maybe_unused]] std::string const& subject, Call 
 #endif
 }
 
-}  // namespace quorate::inline v1::service
+}  // namespace quorate::inline v1::driver
 
 #endif
