@@ -12,6 +12,7 @@
 #include <support/seeds.hpp>
 #include "piloted_cluster.hpp"
 #include "piloted_run.hpp"
+#include "ruled_run.hpp"
 
 BOOST_AUTO_TEST_SUITE(sim_autopilot)
 
@@ -109,6 +110,28 @@ BOOST_AUTO_TEST_CASE(random_runs_never_get_worse_and_end_in_the_best_state) {
     for (auto const& [what, share] : runs_per_case)
         BOOST_TEST(runs / share <= sum[what],
                    what << ": " << sum[what] << " in " << runs << " runs");
+}
+
+// (rule: served-systems-are-chosen)
+// (rule: successors-skip-ahead)
+BOOST_AUTO_TEST_CASE(no_write_is_acknowledged_with_less_than_the_owner_asked_for) {
+    auto const only = test::from_environment("QUORATE_SEED", 0);
+    auto const first = only != 0 ? only : test::from_environment("QUORATE_FIRST_SEED", 1);
+    auto const seeds = test::from_environment("QUORATE_SEEDS", test::seeds_by_default / 4);
+    auto const runs = only != 0 ? 1 : (seeds + 9) / 10;
+    piloted::tally sum;
+    for (auto seed = first; seed < first + runs; ++seed) {
+        auto const failure = piloted::ruled_run::run(seed, sum);
+        BOOST_TEST(failure.empty(), "\n" << failure << "\nreplay with: QUORATE_SEED=" << seed
+                                         << " simulation --run_test='sim_autopilot/no_write*'");
+    }
+    for (auto const& [what, count] : sum) BOOST_TEST_MESSAGE(what << ": " << count);
+    if (runs < 20) return;
+    for (auto const* const what :
+         {"zones corrected", "printed commands followed", "servers returned in the other site",
+          "fallbacks", "backups of a fallback restored", "restores", "recoveries",
+          "crashes after a recovery"})
+        BOOST_TEST(runs / 20 <= sum[what], what << ": " << sum[what] << " in " << runs << " runs");
 }
 
 // The wiped founder reaches each other server only while that one is wiped, too. Its questions to

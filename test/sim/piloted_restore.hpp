@@ -45,6 +45,17 @@ inline std::vector<std::pair<int, int>> shape_of(quorum const& q) {
     return counts;
 }
 
+using quorate::driver::awaits_voters;
+
+/// How node n is restored or recovered now. The simulated time begins in 2027.
+inline quorate::driver::lone_start<quorum> lone_start(piloted_servers& p, std::size_t n,
+                                                      awaits_voters when) {
+    auto start = quorate::driver::lone_start<quorum>::awaiting(node_id{n}, when);
+    start.now =
+        100'000'000'000 + static_cast<std::uint64_t>(p.now().time_since_epoch() / milliseconds{1});
+    return start;
+}
+
 /// Takes a backup, restores it, and judges the restored servers as their clients would (O41). The
 /// oracles of logs do not see these servers.
 class restored_cluster {
@@ -70,6 +81,7 @@ public:
         });
     }
     bool has_backup() const { return backup_.has_value(); }
+    void forget_backup() { backup_.reset(); }
     bool has_served() const { return static_cast<bool>(serving_); }
 
     /// Gives node n a new disk with the backup, by the steps of `backups::restore`, which itself
@@ -82,9 +94,10 @@ public:
         member_id const self{node_id{n}, {dice(), dice()}};
         auto const fresh =
             quorate::membership::successor_of(backup_->head.cluster, {dice(), dice()});
+        auto const when = c_.rule() ? awaits_voters::always : awaits_voters::if_there_were_several;
         auto [planned, bad] = backups::plan<quorate::sequential_terms>(
-            backup_->head, self, fresh, quorum{quorate::majority{id_range{self.id}}},
-            sim::network::address_of(n), skip_ahead);
+            backup_->head, self, fresh, lone_start(p_, n, when), sim::network::address_of(n),
+            skip_ahead);
         auto& process = c_.world().spawn(static_cast<std::uint32_t>(n));
         sim::assembly<any_subject<quorate::sequential_terms>> const parts{c_.options(), c_.world(),
                                                                           c_.net(), c_.oracle()};

@@ -116,7 +116,8 @@ public:
                                                  .dead_after = dead_after,
                                                  .remove_after = servers.remove_after,
                                                  .zone = servers.zones[n]});
-            pilot->async_start(std::move(list), system, on_start);
+            if (c.rule()) pilot->async_start(std::move(list), on_start);
+            else pilot->async_start(std::move(list), system, on_start);
             return pilot;
         });
     }
