@@ -72,6 +72,14 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.job }}: the cluster survives less than its servers allow; run quoratectl autopilot"
+      # Remedy: A new, restored or recovered cluster is [pending](pending.md). `quoratectl members`
+      # says what it waits for, and how to accept less.
+      - alert: QuorateVotersPending
+        expr: max by (job) (quorate_voters_pending) == 1
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.job }} serves no clients until it has its voters; run quoratectl members"
       # Only a service that names its rule has this metric.
       # Remedy: The cluster decides by another quorum system than the program's rule, as after a
       # [fallback](site_loss.md). Once the servers allow the rule, run `quoratectl rule` with the
