@@ -75,7 +75,10 @@ groups:
       # Remedy: A new, restored or recovered cluster is [pending](pending.md). `quoratectl members`
       # says what it waits for, and how to accept less.
       - alert: QuorateVotersPending
-        expr: max by (job) (quorate_voters_pending) == 1
+        expr: >
+          max by (job) (
+            quorate_voters_pending and on (job, instance) quorate_role{role="leader"} == 1
+          ) == 1
         for: 2m
         labels: {severity: page}
         annotations:

@@ -67,7 +67,7 @@ template <class Quorum>
         return "it waits for the nodes " + membership::ids_text(missing) + or_listed;
     auto const value = rule ? driver::first_value(rule, driver::ruled_voters(e), e.quorum)
                             : ruling::rule_value<Quorum>{};
-    if (value.why_not.empty()) return "its members have not got their votes yet";
+    if (value.why_not.empty()) return "its members have no votes yet";
     return value.why_not + (value.uses_zones && !stores_zones
                                 ? ", and zones are stored only after `quoratectl upgrade`"
                                 : "");
@@ -100,12 +100,12 @@ template <class Quorum>
         return head +
                "; add its voters with `quoratectl add`, or add others and name them in "
                "`quoratectl rule ID...` or `quoratectl system`";
+    auto const ids = driver::present_servers(c.current);
+    bool const has_others = !context.is_group && ids.find(',') != std::string::npos;
     return codecs::concat(
-        {head,
-         "; to accept less, make sure that no other server has newer data, and run `quoratectl ",
-         context.is_group ? "open"
-                          : "system 'majority of (" + driver::present_servers(c.current) + ")'",
-         "`"});
+        {head, "; to accept less, make sure that no other server has newer data, and run ",
+         has_others ? "this without the servers that are down: " : "", "`quoratectl ",
+         context.is_group ? "open" : "system 'majority of (" + ids + ")'", "`"});
 }
 
 }  // namespace quorate::inline v1::driver

@@ -440,7 +440,7 @@ private:
         if (!is_open()) return;
         if constexpr (!is_hosted<Policies>)
             if (options_.rule) {
-                conductor_.check_zone();
+                conductor_.check_zone([&] { return waiters_.has_caught_up(pump_); });
                 if (conductor_.runs() && pump_.works()) admin_.open_if_due();
             }
         if (pump_.bad()) return conductor_.stop_for_failure();
@@ -516,10 +516,11 @@ private:
         auto view = pump_.view();
         if (view.leads()) {
             view.level = machine_.traits().usable(pump_.raft()->configuration()->era.level);
-            view.refuses_all = waiters_.pressure(pump_) == write_pressure::all;
-        } else view.refuses_all = waiters_.disk_level_of(options_.id) == disk_level::exhausted;
-        // Nobody could renew a lease (rule: outages-stop-the-time).
-        if (driver::is_pending(pump_.raft()->configuration())) view.refuses_all = true;
+            view.refuses_all = waiters_.stops_time(pump_);
+        } else {
+            view.refuses_all = waiters_.disk_level_of(options_.id) == disk_level::exhausted ||
+                               driver::is_pending(pump_.raft()->configuration());
+        }
         if (auto const warning = machine_.time().end_batch(view); !warning.empty())
             says_.notice(std::string{warning});
     }

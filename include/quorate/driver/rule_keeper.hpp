@@ -91,8 +91,8 @@ template <class Quorum>
         errc::option_invalid,
         codecs::concat(
             {"this node was started in zone ", zone, ", but the program's rule counts it in zone ",
-             stored, "; start it with --zone ", stored, "; to move it, then run `quoratectl zone ",
-             self.value, " ", zone, "`, and only then change the flag"})};
+             stored, "; start it with --zone ", stored, ". To move it, next run `quoratectl zone ",
+             self.value, " ", zone, "`, and change the flag last"})};
 }
 
 /// Gives a new cluster the rule's value, or else leaves it pending with this sole voter.
@@ -112,6 +112,9 @@ template <class Quorum>
     bool const names_voters = source == system_source::rule || source == system_source::derived;
     bool const is_order =
         source == system_source::given || !(names_voters || next.quorum == now.quorum);
+    if (!rule && source == system_source::rule)
+        return {errc::configuration_invalid,
+                "membership change: the leader has no rule; set node_options::rule on each node"};
     if (!rule || is_order || *next.sole_voter) return {};
     bool const adopts = source == system_source::rule || *now.sole_voter;
     if (!adopts && !driver::follows_rule(rule, now)) return {};

@@ -65,7 +65,8 @@ node_link link_to(boost::intrusive_ptr<driver::engine<Policies>> const& engine) 
                     done({static_cast<errc>(ec.value()),
                           report.text.empty() ? ec.message() : report.text});
                 },
-                std::move(wanted), node_id{}, false, true);
+                std::move(wanted), /*zone_of=*/node_id{}, /*falls_back=*/false,
+                /*is_repair=*/true);
         };
     };
     auto const tick = [engine, submitter_for](requests::tick r, auto const& observed) {

@@ -91,7 +91,10 @@ observation observation_of(membership_report<Quorum> r, driver::autopilot_tick t
     seen.is_pending = driver::is_pending(&c);
     if (seen.is_pending)
         for (node_id const id : c.current.quorum.members()) seen.pending_voters.push_back(id);
-    if (rule && (seen.is_pending || standing == rule_standing::follows))
+    // A cluster that 0.4 has restored is not pending, but has one provisional voter.
+    bool const awaits_voters = seen.is_pending || (standing == rule_standing::provisional &&
+                                                   c.current.voters().size() == 1);
+    if (rule && (awaits_voters || standing == rule_standing::follows))
         seen.rule = piloting::values_of(rule, c.current);
     // Only an operator moves a voter to a zone in which the rule gives other answers.
     for (member_report& m : seen.members)

@@ -51,9 +51,8 @@ inline bool returns_as_learner(situation const& s, node_id id) {
 /// then puts that system into effect.
 inline bool completes_pending_system(situation const& s, node_id applicant) {
     auto const& pending = s.pending_voters;
-    return !pending.empty() && std::ranges::all_of(pending, [&](node_id id) {
-        return id == applicant || s.member(id);
-    });
+    auto const is_present = [&](node_id id) { return id == applicant || s.member(id); };
+    return std::ranges::count(pending, applicant) != 0 && std::ranges::all_of(pending, is_present);
 }
 
 /// Whether these voters are all members, and the program's rule has no value for them.
@@ -68,7 +67,7 @@ inline bool fails_rule(situation const& s, voter_set const& set) {
         voters.push_back(
             {id, {}, 0, m->witness, false, keeps_zone ? then->zone.value_or("") : m->zone});
     }
-    return s.is_pending && s.rule && !s.rule(voters);
+    return s.rule && !s.rule(voters);
 }
 
 /// The quorum system that a restored cluster still lacks, or null. Refers to the situation.
@@ -79,8 +78,8 @@ inline voter_set const* owed_voters(situation const& s, autopilot_options const&
     bool const was_reduced =
         former.voters.size() == 1 &&
         std::ranges::any_of(former.members, [](auto const& m) { return m.spare.value_or(false); });
-    bool const fits =
-        !former.voters.empty() && has_same_members(s, o) && !was_reduced && !fails_rule(s, former);
+    bool const fits = !former.voters.empty() && has_same_members(s, o) && !was_reduced &&
+                      !(s.is_pending && fails_rule(s, former));
     auto const& owed = fits ? former : s.listed_voters;
     // Only an operator replaces a system that somebody has designed by a majority.
     if (s.is_pending && !fits && !s.rule && owed.is_majority && !former.is_majority) return nullptr;
@@ -94,7 +93,8 @@ inline voter_set const* owed_voters(situation const& s, autopilot_options const&
 /// Completes `c`, which changes nothing yet, once all owed voters are steady.
 inline std::optional<change> return_voters(situation const& s, autopilot_options const& o,
                                            voter_set const& owed, change c) {
-    if (fails_rule(s, owed)) return std::nullopt;
+    bool const has_value = s.rule && !fails_rule(s, owed);
+    if (s.is_pending && s.rule && !has_value) return std::nullopt;
     for (node_id const id : owed.voters) {
         auto const* const m = s.member(id);
         // A founder with a full disk can be replaced only after this change.
@@ -122,7 +122,7 @@ inline std::optional<change> return_voters(situation const& s, autopilot_options
                               : "set the former quorum system again: ",
          owed.text});
     c.source = system_source::given;
-    if (s.is_pending && s.rule) {
+    if (has_value && (s.is_pending || owed.members.empty())) {
         c.source = system_source::rule;
         c.reason = "apply the program's rule to the voters " + membership::ids_text(owed.voters);
     }

@@ -163,8 +163,10 @@ BOOST_AUTO_TEST_CASE(a_restored_cluster_continues_from_the_time_of_its_backup) {
     backups::file backup{{}, path};
     BOOST_REQUIRE(!backup.open());
     BOOST_TEST(!backups::state_versions::of<lease_table>().accept(backup.head().version));
-    auto const [node, bad] = backups::plan<quorate::sequential_terms, quorate::majority>(
-        backup.head(), {{1}, {9, 9}}, {7, 7}, quorate::majority::of(1), c.address(1));
+    auto const pending = quorate::driver::lone_start<quorate::majority>::awaiting(
+        {1}, quorate::driver::awaits_voters::always);
+    auto const [node, bad] = backups::plan<quorate::sequential_terms>(
+        backup.head(), {{1}, {9, 9}}, {7, 7}, pending, c.address(1));
     BOOST_REQUIRE_MESSAGE(!bad, bad.text);
     auto& disk = c.disk(1);
     BOOST_REQUIRE(!backups::write_state(node, backup, disk.snapshots, progress));
@@ -173,7 +175,16 @@ BOOST_AUTO_TEST_CASE(a_restored_cluster_continues_from_the_time_of_its_backup) {
     BOOST_REQUIRE(!quorate::driver::sync_and_close(disk.kept));
     c.restart(1);
     c.await_leader();
-    BOOST_CHECK(c.time() == cluster_time{20s});
+    c.run_for(60s);  // nobody could renew the lease meanwhile
+    BOOST_REQUIRE(c[1].status().pending.has_value());
+    c[1].async_membership([&](error_code, auto const& report) {
+        auto wanted = report.wanted();
+        wanted.source = quorate::system_source::given;
+        c[1].async_change_membership(wanted, [](error_code ec, auto const&) { BOOST_TEST(!ec); });
+    });
+    c.settle();
+    // Like any outage, the wait counts as one election timeout at most.
+    BOOST_CHECK(cluster_time{20s} <= c.time() && c.time() <= cluster_time{21s});
     c.run_for(11s);
     BOOST_CHECK(c.state().ended.at(7) == cluster_time{30s});
 }

@@ -158,8 +158,14 @@ public:
             BOOST_REQUIRE_MESSAGE(by == 0, ec.message());
         }
     }
+    bool is_pending() {
+        auto const [ec, sum] = await<int>([&](auto handler) {
+            std::visit([&](auto& n) { n.async_propose(1, handler); }, nodes_.at(leader()));
+        });
+        return ec == errc::voters_pending && status(leader()).pending;
+    }
     void catch_up() {
-        value();
+        if (!status(leader()).pending) value();
         auto const last = status(leader()).commit;
         for (auto const& entry : nodes_) until([&] { return last <= status(entry.first).applied; });
     }
@@ -317,13 +323,13 @@ BOOST_FIXTURE_TEST_CASE(an_edit_passes_until_a_change_makes_it_matter, new_clust
 }
 
 // (rule: any-type-can-start-again)
-BOOST_FIXTURE_TEST_CASE(a_recovered_node_votes_alone_until_its_voters_are_back, new_cluster) {
+BOOST_FIXTURE_TEST_CASE(a_recovered_node_is_pending_until_its_voters_are_back, new_cluster) {
     wipe(1);
     wipe(3);
     stop(2);
     recover<original>(2);
     BOOST_REQUIRE(!start<original>(2).ec);
-    BOOST_TEST(add(1) == 6);
+    BOOST_TEST(is_pending());
 
     auto const second = add_member<original>(1);
     BOOST_TEST(second.text ==
@@ -333,14 +339,14 @@ BOOST_FIXTURE_TEST_CASE(a_recovered_node_votes_alone_until_its_voters_are_back, 
     BOOST_TEST(without.text.find("node 2 is the only voter") != std::string::npos, without.text);
     stop(1);
     BOOST_REQUIRE(!start<original>(2).ec);
-    BOOST_TEST(add(1) == 7);
+    BOOST_TEST(is_pending());
 
     BOOST_REQUIRE(!start<original>(1).ec);
     catch_up();
     BOOST_TEST(add_member<original>(3).text == "the members are majority of (1,2,3)");
     catch_up();
     BOOST_TEST(is_edit(start<edited>(2)));
-    BOOST_TEST(value() == 7);
+    BOOST_TEST(value() == 5);
 }
 
 // The survivor's log has the old answers, and each new member receives them.
@@ -374,7 +380,7 @@ BOOST_FIXTURE_TEST_CASE(a_restored_cluster_returns_to_its_rule_with_other_ids, n
                          .second;
     BOOST_REQUIRE_MESSAGE(!bad, bad.text);
     BOOST_REQUIRE(!start<original>(1).ec);
-    BOOST_TEST(value() == 5);
+    BOOST_TEST(is_pending());
 
     for (std::uint64_t const id : {4U, 5U}) BOOST_TEST(!add_member<original>(id).ec);
     catch_up();

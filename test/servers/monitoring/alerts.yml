@@ -403,6 +403,10 @@ tests:
       - {series: 'quorate_system_differs_from_rule{job="quorate-7"}', values: '1x5 0x25'}
       - {series: 'quorate_voters_pending{job="quorate-6", instance="a"}', values: '1x30'}
       - {series: 'quorate_voters_pending{job="quorate-7", instance="a"}', values: '1 0x29'}
+      - {series: 'quorate_voters_pending{job="quorate-7", instance="b"}', values: '1x30'}
+      - {series: 'quorate_role{job="quorate-6", instance="a", role="leader"}', values: '1x30'}
+      - {series: 'quorate_role{job="quorate-7", instance="a", role="leader"}', values: '1x30'}
+      - {series: 'quorate_role{job="quorate-7", instance="b", role="leader"}', values: '0x30'}
     alert_rule_test:
       - {eval_time: 1m, alertname: QuorateVotersPending}
       - eval_time: 3m

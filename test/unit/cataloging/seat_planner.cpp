@@ -38,6 +38,24 @@ BOOST_AUTO_TEST_CASE(a_fallback_lasts_until_an_operator_acts) {
     BOOST_TEST(!s.next().planned.back().votes);
 }
 
+// (rule: served-systems-are-chosen)
+BOOST_AUTO_TEST_CASE(a_pending_group_gets_all_its_replicas_in_one_change) {
+    scene s{"abc", {1}};
+    s.on(1).joint_quorum = formats::bytes_of(any_system{majority::of(7, 8, 9)});
+    BOOST_TEST(s.planned() == (ids{1, 2, 3}));
+    s.host(3).is_full = true;
+    BOOST_TEST(s.next().why().find("'quoratectl open'") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(a_pending_group_with_its_own_system_waits_for_its_former_hosts) {
+    scene s{"abcd", {1}};
+    std::vector<quorums::weight_of> const weights{{{1}, 2}, {{2}, 1}, {{4}, 1}};
+    s.on(1).joint_quorum = formats::bytes_of(any_system{weighted::make(weights, {3, 3}).value()});
+    BOOST_TEST(s.planned() == (ids{1, 2, 4}));
+    s.host(4).health = host_health::dead;
+    BOOST_TEST(s.next().why().find("former quorum system") != std::string::npos);
+}
+
 BOOST_AUTO_TEST_CASE(a_wiped_host_gets_its_seat_back_with_its_new_store) {
     scene s{"----"};
     s.wipe(3);

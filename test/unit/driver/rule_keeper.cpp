@@ -76,13 +76,15 @@ BOOST_AUTO_TEST_CASE(a_change_keeps_to_a_rule_that_the_cluster_follows) {
     auto const ordered = of(all, "eewe");
     BOOST_TEST(kept(ordered, of(others, "eewe"), system_source::derived) == "majority of (1,3,4)");
     BOOST_TEST(kept(ordered, ordered, system_source::rule) == needs_3);
+    auto next = ordered;
+    BOOST_TEST(has(driver::keep_rule({}, now, next, system_source::rule).text, "has no rule"));
 }
 
 BOOST_AUTO_TEST_CASE(a_voter_stops_only_in_a_zone_that_changes_the_rule_that_is_followed) {
     auto const stops = [](electorate const& e, char const* zone) {
         return driver::check_own_zone(rule, e, {3}, zone).text;
     };
-    BOOST_TEST(has(stops(of(ruled, "eew"), "e"), "start it with --zone w; to move it, then run"));
+    BOOST_TEST(has(stops(of(ruled, "eew"), "e"), "start it with --zone w. To move it, next run"));
     BOOST_TEST(stops(of(ruled, "eew"), "n") == "");
     BOOST_TEST(stops(of(ruled, "eew"), "") == "");
     BOOST_TEST(stops(of(all, "eew"), "e") == "");

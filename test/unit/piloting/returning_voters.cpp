@@ -116,4 +116,20 @@ BOOST_FIXTURE_TEST_CASE(it_waits_for_every_voter_and_obeys_the_operator, restore
     BOOST_TEST(!decision());
 }
 
+BOOST_FIXTURE_TEST_CASE(the_rule_gives_the_system_of_the_list_after_a_restore_by_0_4,
+                        restored_cluster) {
+    s.servers[2] = spare(3);
+    s.rule = [](auto const&) { return std::optional{piloting::ruled_system{}}; };
+    BOOST_TEST((decision().value_or(piloting::change{}).source == quorate::system_source::rule));
+    s.rule = [](auto const&) { return std::optional<piloting::ruled_system>{}; };
+    BOOST_TEST(chooses(two_of_three()));
+}
+
+BOOST_AUTO_TEST_CASE(a_cluster_that_was_founded_pending_admits_others_as_spares) {
+    auto s = situation_of("1 of (1)", {voter(1), learner(2), learner(3), applicant(4)});
+    s.is_pending = true;
+    s.pending_voters = {{1}, {2}, {3}};
+    BOOST_TEST((decide(s, {}).value_or(piloting::change{}).member({4}).spare == true));
+}
+
 BOOST_AUTO_TEST_SUITE_END()

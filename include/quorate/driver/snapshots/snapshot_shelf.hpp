@@ -255,7 +255,7 @@ public:
     }
 
     /// Removes the snapshots of a restored cluster that this node has given up. The leader's
-    /// snapshot has the same ID, but another configuration (rule: restored-servers-ask-first).
+    /// snapshot may have the same ID, but another configuration (rule: restored-servers-ask-first).
     [[gnu::cold]] failure remove_restored(cluster_id given_up) {
         auto const is_kept = [&](snapshot_id const& id) {
             typename store_type::source from;

@@ -101,8 +101,8 @@ public:
         for (cancellation const c : g.cancelled)
             if (!cancel(g, c)) machine_.cancel(c.id);
         if (!pump.works()) return refuse(g, not_running(pump.bad()));
-        bool const is_pending = driver::is_pending(pump.raft()->configuration());
-        if (is_pending) refuse_clients(g, pump.raft()->self());
+        if (driver::is_pending(pump.raft()->configuration()))
+            refuse_clients(g, pump.raft()->self());
         // The clock is read after the requests. Otherwise a process that was stopped in between
         // would take an old state for a young one (rule: age-counts-from-the-question).
         if (!g.reads.empty()) reads().ask_at(now_with_sleep());
@@ -120,15 +120,32 @@ public:
         if (!g.writes.empty() && raft.current_role() != role::leader) pump.want_commits(1);
         if (raft.current_role() == role::leader) propose(g, pump);
         else forward(g, raft);
-        if (time().stamp_at() <= now_ && !is_pending) stamp_if_due(pump);
+        if (time().stamp_at() <= now_) stamp_if_due(pump);
         if (auto const token = take(g.reads)) pump.ask_index(*token);
+    }
+    /// Whether nobody could renew a lease at this leader (rule: outages-stop-the-time).
+    template <class Pump>
+    bool stops_time(Pump& pump) {
+        return driver::is_pending(pump.raft()->configuration()) ||
+               pressure(pump) == write_pressure::all;
+    }
+    /// Whether this node has all entries that were committed at the first call. That call asks the
+    /// leader, and later ones repeat a question that has failed.
+    template <class Pump>
+    [[gnu::cold]] bool has_caught_up(Pump& pump) {
+        auto& own = own_read_.get_or_make();
+        if (!own.index && own.token == 0 && own.not_before <= now_) {
+            own = {reads().next_token(), now_ + options_.core.heartbeat_interval, {}};
+            pump.ask_index(own.token);
+        }
+        return own.index && *own.index <= pump.raft()->state().commit;
     }
     /// Appends a stamp if a deadline is pending, so that a restart loses no time
     /// (rule: restarts-keep-the-time). Call it before a leader hands over to stop.
     template <class Pump>
     void stamp_before_stop(Pump& pump) {
         if (time().stamp_at() == instant::max() || !pump.works() ||
-            pump.raft()->current_role() != role::leader || pressure(pump) == write_pressure::all)
+            pump.raft()->current_role() != role::leader || stops_time(pump))
             return;
         bytes_view const stamp[] = {stamp_for(*pump.raft())};
         if (stamp[0].empty()) return;
@@ -239,6 +256,10 @@ public:
         if (r.error == errc::ok && last < r.index && is_disk_full()) {
             r.error = errc::queue_full;
             why = full_disk_error();
+        }
+        if (own_read_ && own_read_->token == r.token) {
+            own_read_->token = 0;
+            if (r.error == errc::ok) own_read_->index = r.index;
         }
         watchers.released(r, why);
         budget().note_end(r.error, reads().released(r, why));
@@ -396,8 +417,7 @@ private:
     template <class Pump>
     void stamp_if_due(Pump& pump) {
         if (!pump.works() || pump.raft()->current_role() != role::leader) return;
-        auto const limit = pressure(pump);
-        if (!time().take_due(limit != write_pressure::none) || limit == write_pressure::all) return;
+        if (!time().take_due(pressure(pump) != write_pressure::none) || stops_time(pump)) return;
         bytes_view const stamp[] = {stamp_for(*pump.raft())};
         if (stamp[0].empty()) return;
         if constexpr (requires { pump.wake(); })
@@ -533,9 +553,15 @@ private:
     machine_lane<Policies>& machine_;
     node_options<Policies>& options_;
     node_status const& status_;
-    instant now_{};           ///< of this batch
-    office office_;           ///< in which the operations were taken
-    instant office_since_{};  ///< when it began
+    struct own_read {
+        std::uint64_t token;  ///< 0 unless the core is being asked
+        instant not_before;
+        std::optional<log_index> index;
+    };
+    core::on_demand<own_read> own_read_;  ///< see `has_caught_up`
+    instant now_{};                       ///< of this batch
+    office office_;                       ///< in which the operations were taken
+    instant office_since_{};              ///< when it began
     full_members full_members_;
 };
 

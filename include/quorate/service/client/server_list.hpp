@@ -44,7 +44,7 @@ public:
         bool was_reached = false;  ///< the connection that ended last had an answer
         /// The cluster that a server there has named since `begin_round`; it may be none.
         std::optional<cluster_id> named{};
-        bool is_ready = false;  ///< that server, which it is not in a pending cluster
+        bool is_ready = false;  ///< no server of a pending cluster is
     };
 
     server_list(client_options const& o, std::uint64_t seed)

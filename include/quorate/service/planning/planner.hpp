@@ -422,7 +422,9 @@ private:
         if (!guide.is_pending) return void(++plan_.unchanged);
         if (guide.is_changing) return plan_.wait(g, "a membership change is unfinished");
         auto servers = guide.members;
-        std::erase_if(servers, [&](node_id id) { return guide.has_witness(id); });
+        std::erase_if(servers, [&](node_id id) {
+            return guide.has_witness(id) || !seen_.hosts.contains(id);
+        });
         step s{.kind = step_kind::open, .group = g, .at = {guide.host}, .to = servers};
         s.edits = {{.verb = cluster_verb::system}};
         s.edits.front().system = "majority of (" + ids_text(servers) + ")";

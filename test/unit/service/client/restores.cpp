@@ -86,4 +86,18 @@ BOOST_AUTO_TEST_CASE(it_follows_a_restored_copy_only_when_every_address_has_fail
     BOOST_TEST(r.a.seen == (lines{"q", "w"}));
 }
 
+BOOST_AUTO_TEST_CASE(it_does_not_follow_a_restored_copy_that_is_pending) {
+    rig r{{.servers = {"a:1", "b:1"}, .follows_restores = true}};
+    r.end_of(r.read());
+    r.a.is = r.c.is = mode::dead;
+    r.b.cluster = quorate::membership::successor_of(our_cluster, {1U << 20U, 8});
+    r.b.is_ready = false;
+    r.cut();
+    auto const write = r.write("w");
+    r.pass(10s);
+    r.a.is = mode::answers;
+    BOOST_TEST(!r.end_of(write, 5s));
+    BOOST_TEST((r.a.seen == lines{"q", "w"} && r.b.seen.empty()));
+}
+
 BOOST_AUTO_TEST_SUITE_END()
