@@ -135,6 +135,8 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     quorate_program(rule_server servers/serve/rule_server.cpp WITHOUT_BASE LINK quorate::serve)
     quorate_check(rule_life 300 "${here}/servers/serve/rule_life.py" function <rule_server>
         <quoratectl>)
+    quorate_check(pending_clusters 300 "${here}/servers/serve/rule_life.py" pending <rule_server>
+        <quoratectl>)
     quorate_check(site_loss 600 "${here}/servers/sites/run" <stock> <rule_server> <shard_server>
         <quoratectl>)
     quorate_program(own_type_server servers/serve/rule_server.cpp EXCLUDE_FROM_ALL LINK

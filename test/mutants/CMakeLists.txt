@@ -52,7 +52,7 @@ endfunction()
 # that instantiates no further engine.
 set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.cpp
     sim/steady_load.cpp sim/store.cpp sim/uncommitted_admission.cpp sim/catalog.cpp
-    sim/existing_stores.cpp)
+    sim/existing_stores.cpp sim/autopilot.cpp)
 set(nodes library/node/changed_types.cpp library/node/comparing.cpp library/node/instantiation.cpp
     library/node/leader_wait.cpp library/node/levels.cpp library/node/machine_settings.cpp
     library/node/membership.cpp

@@ -55,7 +55,8 @@ def crash_and_restart(server: Server) -> None:
 
 # ---- stock of 7400c5e0
 
-def check_stock(server: Server, snapshot: int) -> None:
+def check_stock(server: Server, snapshot: int | None) -> None:
+    """A restore gives the snapshot another index."""
     counts = {article: int(count) for article, count in rows("stock.expected")}
     expect_equal(len(counts), 31, "the number of listed articles")
     session = (STORED / "stock.session").read_text().strip()
@@ -70,9 +71,13 @@ def check_stock(server: Server, snapshot: int) -> None:
         for article, count in counts.items():
             expect_equal(post(server, "queries/left", {"article": article}), count, article)
 
-    server.start().await_ready()
+    server.start()
+    if snapshot:
+        server.await_ready()
+        expect_equal(server.status()["snapshot"]["index"], snapshot, "the index of the snapshot")
+    else:
+        server.serve_alone()
     check_counts()
-    expect_equal(server.status()["snapshot"]["index"], snapshot, "the index of the snapshot")
     add_once(1)
     check_counts()
     add_once(2)
@@ -104,7 +109,7 @@ def stock_from_backup(cluster: Cluster, server: Server) -> None:
     assert "intact" in cluster.ctl("verify", backup)
     done = server.run("--restore", backup)
     expect(done.returncode == 0, done)
-    check_stock(server, snapshot=34)
+    check_stock(server, snapshot=None)
 
 
 # ---- shard_server of 7400c5e0
@@ -149,11 +154,17 @@ def host_from_older_snapshot(cluster: Cluster, server: Server) -> None:
     check_host(cluster, server, snapshots={LARGE_GROUP: 7, SMALL_GROUP: 5})
 
 
+def open_groups(cluster: Cluster, restored: Server) -> None:
+    restored.await_ready()
+    until("its groups lead", lambda: (s := restored.status())["leading"] == s["groups"])
+    cluster.ctl("open")
+
+
 def host_from_backup(cluster: Cluster, server: Server) -> None:
     backup = shutil.copytree(STORED / "host.backup", cluster.folder / "host.backup")
     assert f"intact: {len(GROUPS)} groups" in cluster.ctl("verify", backup)
-    server.start("--restore", backup).await_ready()
-    check_host(cluster, server, snapshots={LARGE_GROUP: 8, SMALL_GROUP: 6})
+    open_groups(cluster, server.start("--restore", backup))
+    check_host(cluster, server, snapshots={})
 
 
 # ---- archives of whole clusters, with the command lines and the expected answers
@@ -308,8 +319,13 @@ class Archive:
             self.refuse_edited_rule()
         stores = [server.dir / "store/values" for server in self.cluster if self.name == "linked"]
         inodes = [store.stat().st_ino for store in stores]
+        if self.name == "sole_voter":  # its owner has skipped the step of the changelog
+            expect_equal(self.cluster[1].run("--rehearse").returncode, 1, "the rehearsal's code")
         for server in self.cluster:
             server.start()
+        if self.name == "sole_voter":
+            self.add_voters(self.cluster[1])
+            del self.listed["membership"]
         self.cluster.await_ready()
         self.check_membership()
         self.repeat_write_of_session()
@@ -333,14 +349,24 @@ class Archive:
         if self.name == "catalog":
             self.check_catalog()
 
+    def add_voters(self, first: Server) -> None:
+        """For the quorum type that has no value with one member."""
+        assert "waits for the nodes {2, 3}" in first.await_healthy().status()["pending"]
+        for id in 2, 3:
+            peer = self.cluster.add(id, first.binary).start("--join").await_open().peer
+            self.cluster.ctl("add", id, peer)
+
     def restore_backup(self) -> None:
         server = self.cluster.add(1, self.programs[self.listed["start"][0].split()[0]])
         assert "intact" in self.cluster.ctl("verify", self.backup)
         if self.backup.is_dir():  # a host serves what it has restored
-            server.start("--restore", self.backup)
+            open_groups(self.cluster, server.start("--restore", self.backup))
         else:
             run(*server.command("--restore", self.backup))
-            server.start()
+            if pathlib.Path(server.binary).name == "own_type_server":
+                self.add_voters(server.start())
+            else:
+                server.start().serve_alone()
         self.check_through_a_crash()
         if self.name == "catalog":  # only the catalog's own backup knows the destroyed group
             self.cluster.ctl("catalog", "adopt")

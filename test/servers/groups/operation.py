@@ -127,6 +127,14 @@ class Trial:
     def json(self, line: str, at: Sequence[int]) -> Json:
         return json.loads(self.ctl(f"{line} --json", at))
 
+    def open(self, number: int) -> None:
+        """Runs the command that the pending groups of this host print."""
+        host = self.servers[number]
+        until("its groups to lead", lambda: host.status()["leading"] == self.groups, PATIENCE)
+        status, answer = host.ask("/v1/groups/1/queries/get", {"key": "key0"})
+        expect(status == 503 and "`quoratectl open`" in answer["text"], answer)
+        self.ctl("open", [number])
+
     def interrupt(self, line: str, at: Sequence[int], how: signal.Signals) -> None:
         """Signals the command when the last host of `at` has a quarter of the groups."""
         target = self.servers[at[-1]]
@@ -235,6 +243,7 @@ class Trial:
         restored = self.servers[9]
         with timed("restore"):
             restored.start("--name", "restored", "--restore", self.root / "backup").await_open()
+        self.open(9)
         with timed(f"read {len(before)} writes from the restored host"):
             in_parallel([restored], before, check)
         self.ctl("groups", [2, 9], 1, "different clusters")
@@ -299,6 +308,7 @@ class Trial:
         expect(done.stdout.splitlines()[-1:] == ["2 groups recovered"], done)
         survivor.start("--name", "restored").await_open()
         expect_refusal(both, "stop the host first")
+        self.open(7)
         in_parallel([survivor], writes, check)
         survivor.kill()
 

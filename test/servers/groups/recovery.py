@@ -58,6 +58,8 @@ def run(trial: Trial) -> None:
     trial.ctl("drop 1 on 2 force", SURVIVORS, 0, "1 had no replica on host 2")
     trial.ctl("drop 2 on 1 force", SURVIVORS, 0, "dropped 1 group")
     trial.ctl("add 1-2 1,2", SURVIVORS)
+    trial.ctl("groups trouble", SURVIVORS, 0, "serves no clients")
+    trial.ctl("open", SURVIVORS, 0, "opened 2 groups")
     expect(trial.layout(SURVIVORS)[:2] == [(g, [1, 2], [1, 2]) for g in (1, 2)], "the members")
     for server in trial.running:
         in_parallel([server], writes, check)
@@ -98,6 +100,7 @@ def run_with_witness(trial: Trial) -> None:
         trial.start(number)
     for group, _ in writes:
         trial.ctl(f"drop {group} on 3 force", [2, 3])
+    trial.ctl("open", [2, 3, 4])
     trial.ctl("add 1-3 3,4", [2, 3, 4])
     trial.expect_all_on(2, 3, 4)
     in_parallel([trial.servers[4]], writes, check)

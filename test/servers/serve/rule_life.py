@@ -4,10 +4,13 @@
 """Takes a program's quorum rule through its whole life with real servers: a bootstrap, a replaced
 disk, changes of the members, an edit that is deployed one by one, a restore and a recovery.
 
-  rule_life.py function|type RULE_SERVER QUORATECTL
+  rule_life.py function|pending|type RULE_SERVER QUORATECTL
 
+'pending' follows the command that a pending cluster prints, in each situation of doc/pending.md.
 For 'type', rule_server.cpp must be compiled with OWN_TYPE."""
 import json
+import re
+import shlex
 import sys
 
 from cluster import ADD, LEFT, Cluster, Server, until
@@ -51,6 +54,34 @@ class Life(Cluster):
         leader.result(*ADD)
         self.written += 1
 
+    def await_pending(self, reason: str) -> str:
+        """Waits until all running members reject clients for this reason. Returns their error."""
+        def rejection(server: Server) -> str | None:
+            status, answer = server.ask(*ADD)
+            assert status != 200, f"{server} acknowledged a write"
+            return answer["text"] if status == 503 and reason in answer["text"] else None
+        text = ""
+        for server in self.running():
+            text = until(f"{server} says: {reason}", lambda: rejection(server))  # noqa: B023
+            assert server.ask(*LEFT)[1]["error"] == "voters_pending"
+            assert server.ask("/ready", method="GET")[0] == 503
+            server.await_healthy()
+        return text
+
+    def accept_less(self, reason: str, system: str) -> str:
+        """Runs the command in the error of the pending cluster. Returns its output."""
+        command = re.search("`quoratectl (.*)`$", self.await_pending(reason))
+        assert command
+        output = self.ctl(*shlex.split(command[1]))
+        self.check(system, "differs")
+        return output
+
+    def found(self, *zones: str, release: str = "", flags: tuple[str, ...] = ()) -> None:
+        """Starts the servers 1, 2 and 3 with empty disks, and with their list."""
+        self.flags += ["--found", self.members(1, 2, 3), *flags]
+        for id, zone in enumerate(zones, 1):
+            self.place(id, zone, release).start()
+
     def deploy(self, release: str, system: str, rule: str | None = None) -> None:
         for server in self.running():
             server.environment = {"RULE": release}
@@ -77,7 +108,7 @@ def start_after(server: Server, *offline_flags: str) -> str:
     """Returns the output of the offline command."""
     done = server.run(*offline_flags)
     assert done.returncode == 0, done
-    server.start().await_ready()
+    server.start().await_healthy()
     return " ".join(done.stdout.split())
 
 
@@ -134,16 +165,15 @@ def function_life(c: Life) -> None:
 
     backup = c.back_up()
     advice = start_after(c.place(1, "east", "edited"), "--restore", backup)
-    assert "until the voters allow" in advice, advice
-    c.check("majority of (1)", "provisional")
-    assert "a majority still decides" in c.join(2, "east", "edited")
-    c.check("majority of (1,2)", "provisional")
+    assert "serves no clients" in advice, advice
+    c.await_pending("waits for the nodes {2, 3}")
+    c.join(2, "east", "edited")
+    c.await_pending("waits for the nodes {3}")
     c.join(3, "west", "edited")
     c.check(edited, "follows")
 
     c.recover(c[3])
     c.join(1, "east", "edited", "learner")
-    c.ctl("promote", 1)
     c.join(2, "east", "edited")
     c.check(edited, "follows")
 
@@ -166,6 +196,99 @@ def function_with_autopilot(c: Life) -> None:
     for server in c:
         server.start()
     c.await_ready().check(with_west(1, 4, west=2), "follows")
+
+
+def new_cluster_without_a_value(c: Life) -> None:
+    c.found("east", "east", "East")
+    c.await_pending("differ only in case")
+    c[3].stop()
+    c[3].flags = [*c.flags, "--zone", "east"]
+    c[3].start()
+    c.accept_less("no safe value", "majority of (1,2,3)")
+
+
+def corrected_zone(c: Life) -> None:
+    c.found("east", "east", "")
+    c.await_pending("needs the zone of node 3")
+    c[3].flags += ["--zone", "west"]
+    c[3].restart()
+    c.check(with_west(1, 2, west=3), "follows")
+
+    # A voter that moves with its disk stops, until the cluster has stored the move.
+    c[2].stop()
+    c[2].flags = [*c.flags, "--zone", "west"]
+    moved = c[2].run()
+    assert moved.returncode == 1 and "`quoratectl zone 2 west`" in moved.stderr, moved
+    c.check(with_west(1, 2, west=3), "follows")
+    c[2].flags = [*c.flags, "--zone", "east"]
+    c[2].start().await_ready()
+    c.ctl("zone", 2, "west")
+    c[2].flags = [*c.flags, "--zone", "west"]
+    c[2].restart()
+    c.check(with_west(2, 3, west=1), "follows")
+
+    # Emptied, the listed servers would found a second cluster beside the nodes 1, 4 and 5.
+    for id in (4, 5):
+        c.place(id, "north").start().await_open()
+        c.ctl("add", id, c[id].peer, "learner")
+    assert f"--found {c.members(1, 2, 3, 4, 5)}" in c.ctl("rule", 1, 4, 5, code=1)
+
+
+def restores_and_recoveries(c: Life) -> None:
+    for id, zone in ((1, "east"), (2, "east"), (3, "west")):
+        c.place(id, zone)
+    c.bootstrap(1, 2, 3).check(with_west(1, 2, west=3), "follows")
+    backup = c.folder / "three.backup"
+    c.ctl("backup", backup)
+    tokens = [c.leader().status()["commit"]]
+
+    def check_tokens() -> None:
+        assert tokens[-1] < (token := c.leader().status()["snapshot"]["index"]) < 1 << 53
+        tokens.append(max(token, c.leader().status()["commit"]))
+
+    # Beside a stopped cluster, which then goes on.
+    for server in c.running():
+        server.stop()
+    start_after(c.place(4, "east"), "--restore", str(backup))
+    c.await_pending("waits for the nodes {1, 2, 3}")
+    c[4].wipe()
+    for id in (1, 2, 3):
+        c[id].start()
+    c.await_ready().check(with_west(1, 2, west=3), "follows")
+    tokens.append(c.leader().status()["commit"])
+
+    c.recover(c[3])
+    assert "`quoratectl rule 1 2 3`" in c.accept_less("waits for the nodes {1, 2}",
+                                                     "majority of (3)")
+    check_tokens()
+
+    # A backup of one voter.
+    start_after(c.place(5, "east"), "--restore", c.back_up())
+    c.accept_less("waits for the nodes {3}", "majority of (5)")
+    check_tokens()
+
+    # Other IDs, twice from the same backup.
+    for _ in range(2):
+        for server in c.running():
+            server.wipe()
+        c.written = 1
+        start_after(c.place(6, "east"), "--restore", str(backup))
+        c.join(7, "east")
+        c.accept_less("waits for the nodes {1, 2, 3}", "majority of (6,7)")
+        check_tokens()
+
+
+def autopilot_takes_the_listed_voters(c: Life) -> None:
+    for id, zone in ((4, "east"), (5, "east"), (6, "west")):
+        c.place(id, zone)
+    c.bootstrap(4, 5, 6).check(with_west(4, 5, west=6), "follows")
+    backup = c.back_up()
+    c.flags += [*PILOTED, "--found", c.members(1, 2, 3)]
+    start_after(c.place(1, "east"), "--restore", backup)
+    c.await_pending("or for the listed nodes {2, 3}")
+    c.place(2, "west").start()
+    c.place(3, "west").start()
+    c.await_ready().check(with_west(2, 3, west=1), "follows")
 
 
 def type_life(c: Life) -> None:
@@ -199,15 +322,15 @@ def type_life(c: Life) -> None:
 
     backup = c.back_up()
     advice = start_after(c.place(1, release="renamed"), "--restore", backup)
-    assert "votes alone until the nodes {1, 2, 4} are members" in advice, advice
-    c.check("majority of (1)")
-    assert "node 1 votes alone" in c.join(2, release="renamed")
-    assert "until nodes {4} are members" in c.ctl("members")
+    assert "serves no clients" in advice, advice
+    assert "`quoratectl add`" in c.await_pending("waits for the nodes {2, 4}")
+    c.join(2, release="renamed")
+    assert "waits for the nodes {4}" in c.ctl("members")
     assert c.voters() == [1]
     c.join(4, release="renamed")
     c.check("second_leads of (1,2,4)")
 
-    assert "votes alone" in c.recover(c[4])
+    assert "serves no clients" in c.recover(c[4])
     c.join(5, release="renamed")
     c.join(6, release="renamed")
     c.ctl("rule", 4, 5, 6)
@@ -227,6 +350,8 @@ def type_with_autopilot(c: Life) -> None:
 
 
 for scenario in {"function": (function_life, function_with_autopilot),
+                 "pending": (new_cluster_without_a_value, corrected_zone, restores_and_recoveries,
+                             autopilot_takes_the_listed_voters),
                  "type": (type_life, type_with_autopilot)}[KIND]:
     with Life(BINARY, *FAST, quoratectl=QUORATECTL) as cluster:
         scenario(cluster)

@@ -155,7 +155,7 @@ def bootstrap_without_autopilot(backup: pathlib.Path) -> None:
         assert "correct --dir" in refusal(first)
         restore(first, backup)
         assert "start only this node" in refusal(first, "--bootstrap", cluster.members())
-        first.start().await_ready()
+        first.start().serve_alone()
         second.start("--join").await_open()
         cluster.ctl("add", 2, second.peer, at=[1])
         expect_nails(cluster)
@@ -193,7 +193,9 @@ def hosts() -> None:
         pathlib.Path(f"{host.dir}.restoring").mkdir()
         assert "repeat the restore" in refusal(host)
         restore(host, cluster.folder / "backup")
-        host.start()
+        host.start().await_ready()
+        until("the group leads", lambda: host.status()["leading"] >= 1)
+        cluster.ctl("open")
         until("the group has its data", lambda: host.ask(
             "/v1/groups/1/queries/get", {"key": "a"})[1].get("result") == "b")
 

@@ -193,7 +193,7 @@ def restore(s: Service, backup: str, program: str, articles: list[str]) -> None:
         if is_refused:
             expect_refusal(alone.output())
             return
-        alone.start().await_ready()
+        alone.start().serve_alone()
 
         def post(route: str, **body: Json) -> Json:
             answer = alone.ask(f"/v1/{route}", body)[1]

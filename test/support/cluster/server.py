@@ -85,6 +85,21 @@ class Server(Process):
         until(f"{self} is ready", self.is_ready, self.patience)
         return self
 
+    def await_healthy(self) -> Self:
+        """A pending server is healthy, but not ready."""
+        def is_healthy() -> bool:
+            self.check_running()
+            return self.ask("/healthy", method="GET")[0] == 200
+        until(f"{self} is healthy", is_healthy, self.patience)
+        return self
+
+    def serve_alone(self) -> Self:
+        """Orders a restored or recovered server to serve without its former voters."""
+        if self.await_healthy().status().get("pending"):
+            status, answer = self.post("/v1/members/system", {"system": f"majority of ({self.id})"})
+            assert status == 200, answer
+        return self.await_ready()
+
     def restart(self, *flags: object) -> None:
         self.stop()
         self.start(*flags).await_ready()
