@@ -1,9 +1,11 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-cmake_minimum_required(VERSION 3.25...3.31)
+cmake_minimum_required(VERSION 3.25...4.4)
 file(STRINGS include/quorate/version.hpp version REGEX "define QUORATE_VERSION_STRING ")
 string(REGEX REPLACE ".*\"(.*)\"" "\\1" version "${version}")
 project(quorate VERSION ${version} DESCRIPTION "A header-only C++20 Raft library" LANGUAGES CXX)
+
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and clang would need another program
 
 include(CMakePackageConfigHelpers)
 include(GNUInstallDirs)

@@ -59,7 +59,7 @@ quorate_program(stock_tls "${CMAKE_CURRENT_BINARY_DIR}/stock_tls.cpp" EXCLUDE_FR
     LINK quorate::serve_tls)
 
 if(SQLite3_FOUND AND NOT WIN32)
-    quorate_program(sqlite sqlite LINK quorate::serve SQLite::SQLite3)
+    quorate_program(sqlite sqlite LINK quorate::serve SQLite3::SQLite3)
 else()
     message(STATUS "sqlite is not built: it needs POSIX and SQLite 3.37 (libsqlite3-dev)")
 endif()

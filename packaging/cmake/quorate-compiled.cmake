@@ -97,7 +97,7 @@ function(quorate_add_library name type)
     target_compile_definitions(quorate_${name} PUBLIC ${arg_SEPARATE})
     target_compile_features(quorate_${name} PUBLIC cxx_std_20)
     target_link_libraries(quorate_${name} PUBLIC quorate::quorate ${arg_LINK})
-    set_target_properties(quorate_${name} PROPERTIES UNITY_BUILD OFF)
+    set_target_properties(quorate_${name} PROPERTIES UNITY_BUILD OFF CXX_SCAN_FOR_MODULES OFF)
     if(NOT DEFINED CMAKE_POSITION_INDEPENDENT_CODE)  # a shared library may link it
         set_target_properties(quorate_${name} PROPERTIES POSITION_INDEPENDENT_CODE ON)
     endif()
