@@ -318,8 +318,8 @@ void read(reader& in, T& value) {
     else if constexpr (is == kind::array)
         for (auto& element : value) codecs::read(in, element);
     else if constexpr (is == kind::optional) {
-        value.reset();
         if (read_flag(in)) codecs::read(in, value.emplace());
+        else value.reset();
     } else if constexpr (is == kind::variant) read_alternative(in, in.u8(), value);
     else if constexpr (std::same_as<T, user>) read_user(in, value);
     else if constexpr (is == kind::product)

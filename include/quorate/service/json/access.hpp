@@ -197,7 +197,7 @@ bool fill_json_parts(void* value, std::size_t n, json_visitor<void*> const& visi
             return ((n == Index && visit(n, std::addressof(v.template emplace<Index>()))) || ...);
         }(std::make_index_sequence<std::variant_size_v<T>>{});
     } else if constexpr (is == optional) {
-        v.reset();
+        if (n == 0) v.reset();
         return n == 0 || visit(0, std::addressof(v.emplace()));
     } else if constexpr (is == array) {
         for (auto& element : v)
