@@ -32,6 +32,7 @@ install_compilers() {
 install_for_servers() {
     install_optional clients python service sqlite stores
     redis_py_install || skip redis-py "it cannot be installed"
+    pyyaml_install || skip PyYAML "it cannot be installed"
 }
 
 check_code() { # the first lines of each script say what it checks
@@ -54,6 +55,7 @@ queue_checks() {
     later test/spec/run
     later measure_echo_server
     later compiling python3 test/tools/must_not_compile.py g++
+    later compiling python3 test/tools/must_not_compile.py clang++-16 --only ignored_
     later measure_echo_server
 }
 

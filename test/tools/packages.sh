@@ -17,7 +17,7 @@ packages_of() { # packages_of GROUP...
         python3 iproute2 curl ;; # for test/run --all
     lint) echo clang-tidy-22 shellcheck python3-pip libsqlite3-dev ;;
     book) echo python3-sphinx python3-myst-parser furo ;; # for doc/build
-    python) echo python3 python3-pip python3-redis python3-yaml ;;
+    python) echo python3 python3-pip python3-redis ;;
     clients) echo libhiredis-dev nodejs node-redis ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
     notes) echo librocksdb-dev libuv1-dev libprotobuf-dev protobuf-compiler ;;
@@ -104,6 +104,13 @@ redis_py_install() {
     local to=${packages_beside%/*}/redis-py
     [ -d "$to/redis" ] ||
         PIP_ROOT_USER_ACTION=ignore python3 -m pip install --quiet --target "$to" redis
+}
+
+# Debian's package is only for Debian's Python.
+pyyaml_install() {
+    local to=${packages_beside%/*}/pyyaml
+    [ -d "$to/yaml" ] ||
+        PIP_ROOT_USER_ACTION=ignore python3 -m pip install --quiet --target "$to" pyyaml
 }
 
 # The release is fixed, because another one may need more steps for the same proof.
