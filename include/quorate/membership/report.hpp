@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/added_fields.hpp>
-#include <quorate/core/on_demand.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/time.hpp>
@@ -177,7 +176,7 @@ struct membership_report {
     /// The members that were removed or replaced, as far back as this node's log reaches.
     codecs::unencoded<std::vector<member_id>> former_members{};
     /// Who decided before the present quorum system did, if this node's log still has that.
-    codecs::unencoded<core::on_demand<membership::electorate<Quorum>>> former_voters{};
+    codecs::unencoded<std::optional<membership::electorate<Quorum>>> former_voters{};
 
     /// The membership as it is, to be altered and asked for. It is based on this report, so the
     /// change is refused if another one comes first.
