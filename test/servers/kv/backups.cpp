@@ -62,6 +62,8 @@ BOOST_FIXTURE_TEST_CASE(old_members_that_come_back_stay_apart_from_the_new_clust
     BOOST_TEST(field(2, "cluster") == field(3, "cluster"));
     auto fresh = connect(1);
     auto old = connect(2);
+    BOOST_TEST(fresh.call({"SET", "n", "3"})->text.starts_with("TRYAGAIN this cluster serves no"));
+    run({QUORATE_KV_CTL_BINARY, "--at", client_address(1), "system", "majority of (1)"});
     BOOST_TEST(fresh.call({"GET", "n"})->text == "1");
     BOOST_TEST(old.call({"GET", "n"})->text == "2");
     BOOST_TEST(fresh.call({"GET", "big7"})->text.size() == 1U << 20U);

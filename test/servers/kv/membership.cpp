@@ -323,12 +323,13 @@ BOOST_AUTO_TEST_CASE(one_survivor_of_three_goes_on_alone_and_old_members_are_ref
     auto const again = run(c, words);  // now it has lost nothing
     BOOST_TEST(again.code == 1);
     BOOST_TEST(again.text ==
-               "kv: recover: node 2 is already a quorum by itself, with majority of (2): no quorum "
-               "is lost, so start it normally\n");
+               "kv: recover: node 2 is already a quorum by itself, with majority of (2), pending "
+               "majority of (1,2,3): no quorum is lost, so start it normally\n");
 
     c.start(2);
     BOOST_TEST(eventually([&] { return c.leader() == 2; }), c.logs());
-    BOOST_TEST(c.connect(2).call({"GET", "k"})->text == "v");
+    BOOST_TEST(c.connect(2).call({"GET", "k"})->text.find("waits for the nodes {1, 3}") !=
+               std::string::npos);
     check_done(c, {"members"}, "quorum system: majority of (2)");
     c.start(3);  // it has forgotten nothing, and belongs to the old cluster
     BOOST_TEST(eventually([&] {
@@ -341,8 +342,8 @@ BOOST_AUTO_TEST_CASE(one_survivor_of_three_goes_on_alone_and_old_members_are_ref
     c.wipe(1);
     c.start(1);
     c.start(3);
-    check_done(c, {"add", "1", c.peer_address(1)}, "majority of (1,2)");
-    check_done(c, {"add", "3", c.peer_address(3)}, "majority of (1,2,3)");
+    check_done(c, {"add", "1", c.peer_address(1)}, "until the nodes {3} are members");
+    check_done(c, {"add", "3", c.peer_address(3)}, "members are majority of (1,2,3)");
     BOOST_TEST(eventually([&] {
         auto const r = c.connect(3).call({"GET", "k"});
         return r && r->text == "v";
