@@ -12,6 +12,7 @@ import math
 import os
 import re
 import secrets
+import socket
 import sys
 import threading
 import time
@@ -124,6 +125,40 @@ class Service:
             server.close()
 
 
+class Condition:
+    """Like threading.Condition, whose timeouts follow the wall clock in some builds of Python, such
+    as conda's. If that clock were set back, a holder would miss its renewal and its loss."""
+
+    def __init__(self) -> None:
+        self._lock = threading.RLock()
+        self._waiters: list[socket.socket] = []
+
+    def __enter__(self) -> None:
+        self._lock.acquire()
+
+    def __exit__(self, *_: object) -> None:
+        self._lock.release()
+
+    def wait(self, seconds: float) -> None:
+        """The caller must have entered exactly once."""
+        receiver, sender = socket.socketpair()
+        with receiver, sender:
+            receiver.settimeout(seconds)
+            self._waiters.append(sender)
+            self._lock.release()
+            try:
+                with contextlib.suppress(TimeoutError):
+                    receiver.recv(1)
+            finally:
+                self._lock.acquire()
+                if sender in self._waiters:
+                    self._waiters.remove(sender)
+
+    def notify_all(self) -> None:
+        while self._waiters:
+            self._waiters.pop().send(b"!")
+
+
 class Lock:
     """Waits for a lock, and renews its lease of `lease` seconds on a thread.
 
@@ -142,7 +177,7 @@ class Lock:
         self._claim: dict[str, str] = {}  # its lock and ID; empty if there is none
         self._position = ""  # in the log, once a server has confirmed the claim
         self._held_until = -math.inf
-        self._changed = threading.Condition()
+        self._changed = Condition()
         self._renewer: threading.Thread | None = None
 
     def __enter__(self) -> "Lock":
@@ -278,7 +313,9 @@ class Lock:
                     is_ours = result and result["token"] == self.token
                     self._held_until = self._end_of_lease(sent) if is_ours else -math.inf
                     self._changed.notify_all()
-                    if self._changed.wait_for(is_over, sent + self._lease / 3 - now()):
+                    while not is_over() and (left := sent + self._lease / 3 - now()) > 0:
+                        self._changed.wait(left)
+                    if is_over():
                         return
 
     def _stop_renewing(self) -> None:
