@@ -38,11 +38,10 @@ inline constexpr char const* no_first_quorum =
 /// cluster serves clients.
 inline std::string further_nodes_text(process_options const& o, program_names const& names,
                                       bool is_pending) {
-    auto const how =
-        o.starts_automatically()
-            ? "Start each further server with its usual command and an empty directory.\n"
-            : "Start each further node with " + names.program + " --join, and add it with " +
-                  names.tool + " add.\n";
+    auto how = o.starts_automatically()
+                   ? "Start each further server with its usual command and an empty directory.\n"
+                   : "Start each further node with " + names.program + " --join, and add it with " +
+                         names.tool + " add.\n";
     if (!is_pending) return how;
     return how + "The cluster serves no clients until it has its voters again. " + names.tool +
            " members shows what it\nwaits for, and the command that accepts less.\n";
