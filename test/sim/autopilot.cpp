@@ -134,6 +134,12 @@ BOOST_AUTO_TEST_CASE(no_write_is_acknowledged_with_less_than_the_owner_asked_for
         BOOST_TEST(runs / 20 <= sum[what], what << ": " << sum[what] << " in " << runs << " runs");
 }
 
+// A run that is short enough for test/mutants/run.
+BOOST_AUTO_TEST_CASE(one_run_acknowledges_no_write_with_less_than_was_asked_for) {
+    piloted::tally sum;
+    BOOST_TEST(piloted::ruled_run::run(2, sum) == "");
+}
+
 // The wiped founder reaches each other server only while that one is wiped, too. Its questions to
 // the others get no answer and no error, so each has been empty when it answered last.
 // (rule: one-command-one-cluster)

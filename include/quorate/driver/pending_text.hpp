@@ -17,6 +17,7 @@
 #include <quorate/quorums/is_shipped.hpp>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 // Hides macros of other libraries from this header.
@@ -40,6 +41,8 @@ struct pending_context {
     bool is_group = false;  ///< of a host
     bool has_autopilot = false;
     std::span<first_member const> list{};  ///< of the node's start
+    node_id self{};
+    std::string_view own_zone{};  ///< a restore has not stored it
 };
 
 /// Why the cluster is pending. Precondition: it is.
@@ -65,8 +68,11 @@ template <class Quorum>
                                : ", or for the listed nodes " + membership::ids_text(listed);
     if (!missing.empty())
         return "it waits for the nodes " + membership::ids_text(missing) + or_listed;
-    auto const value = rule ? driver::first_value(rule, driver::ruled_voters(e), e.quorum)
-                            : ruling::rule_value<Quorum>{};
+    auto voters = driver::ruled_voters(e);
+    for (first_member& m : voters)
+        if (m.id == context.self && m.zone.empty()) m.zone = context.own_zone;
+    auto const value =
+        rule ? driver::first_value(rule, voters, e.quorum) : ruling::rule_value<Quorum>{};
     if (value.why_not.empty()) return "its members have no votes yet";
     return value.why_not + (value.uses_zones && !stores_zones
                                 ? ", and zones are stored only after `quoratectl upgrade`"

@@ -217,8 +217,10 @@ def corrected_zone(c: Life) -> None:
     # A voter that moves with its disk stops, until the cluster has stored the move.
     c[2].stop()
     c[2].flags = [*c.flags, "--zone", "west"]
-    moved = c[2].run()
-    assert moved.returncode == 1 and "`quoratectl zone 2 west`" in moved.stderr, moved
+    c[2].start().await_log("this node has stopped")
+    assert "`quoratectl zone 2 west`" in c[2].output()
+    assert c[2].ask(*ADD)[0] == 503
+    c[2].kill()
     c.check(with_west(1, 2, west=3), "follows")
     c[2].flags = [*c.flags, "--zone", "east"]
     c[2].start().await_ready()
@@ -228,8 +230,9 @@ def corrected_zone(c: Life) -> None:
     c.check(with_west(2, 3, west=1), "follows")
 
     # Emptied, the listed servers would found a second cluster beside the nodes 1, 4 and 5.
-    for id in (4, 5):
-        c.place(id, "north").start().await_open()
+    for id, zone in ((4, "north"), (5, "south")):
+        c.place(id).flags = [*FAST, "--zone", zone]
+        c[id].start("--join").await_open()
         c.ctl("add", id, c[id].peer, "learner")
     assert f"--found {c.members(1, 2, 3, 4, 5)}" in c.ctl("rule", 1, 4, 5, code=1)
 
@@ -258,13 +261,12 @@ def restores_and_recoveries(c: Life) -> None:
     tokens.append(c.leader().status()["commit"])
 
     c.recover(c[3])
-    assert "`quoratectl rule 1 2 3`" in c.accept_less("waits for the nodes {1, 2}",
-                                                     "majority of (3)")
+    assert "quoratectl rule 1 2 3" in c.accept_less("waits for the nodes {1, 2}", "majority of (3)")
     check_tokens()
 
     # A backup of one voter.
     start_after(c.place(5, "east"), "--restore", c.back_up())
-    c.accept_less("waits for the nodes {3}", "majority of (5)")
+    c.accept_less("no safe value for the voters {5 in east}", "majority of (5)")
     check_tokens()
 
     # Other IDs, twice from the same backup.
