@@ -140,7 +140,10 @@ groups:
       # Remedy: A server was bootstrapped by mistake. Erase its directory, and
       # [replace the member](membership_howto.md#replacing-a-member-that-lost-its-disk).
       - alert: QuorateTwoClusters
-        expr: count by (job) (count by (job, cluster) (quorate_node_info{cluster!="none"})) > 1
+        # If a target has a label "cluster", Prometheus renames ours.
+        expr: >
+          count by (job) (count by (job, cluster, exported_cluster)
+          (quorate_node_info{cluster!="none", exported_cluster!="none"})) > 1
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.job }}: its nodes belong to different clusters; see doc/monitoring.md"
@@ -226,7 +229,7 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }}: its certificate expires soon, or has expired"
-      # Remedy: Revoked tokens still work, and a restart may fail. `quoratectl status` names the file
+      # Remedy: New tokens do not work, and a restart may fail. `quoratectl status` names the file
       # in `reload_error`; [correct it](tls_howto.md#renewing-a-certificate).
       - alert: QuorateReloadFails
         # A key and its certificate may arrive one after the other.

@@ -31,14 +31,18 @@ inline std::string failure_text(server const& s) {
     if (s.is_damaged) return name_of(s) + " has a damaged state";
     if (s.is_full) return name_of(s) + " has a full disk";
     return name_of(s) + (s.health == server_health::silent         ? " is silent"
-                         : s.health == server_health::cannot_store ? " cannot store the log"
+                         : s.health == server_health::cannot_store ? " takes no entries"
                                                                    : " has a new disk");
 }
 
 /// How an operator gets a working server for the seat of this failing voter.
 inline std::string remedy_text(server const& voter) {
-    return voter.is_full ? "free space on its disk, or start a new server"
-                         : "start this server again, or a new one";
+    if (voter.is_full) return "free space on its disk, or start a new server";
+    // The leader cannot tell entries that were lost on their way from those that were not stored.
+    if (voter.health == server_health::cannot_store)
+        return "check that the network passes large packets to it (MTU), and check its disk; "
+               "or start a new server";
+    return "start this server again, or a new one";
 }
 
 /// Why a member's new disk cannot replace its old one; empty if it can.

@@ -90,7 +90,9 @@ public:
     failure begin(snapshot_head const& head, draft& out) {
         auto const name = std::to_string(++begun_) + std::string{unfinished_suffix};
         draft fresh{files_, codecs::concat({directory_, "/", name}), head, std::nullopt, linking_};
-        if (auto f = fresh.create()) return given_up(fresh, std::move(f));
+        auto f = fresh.create();
+        if (f && is_made_again()) f = fresh.create();
+        if (f) return given_up(fresh, std::move(f));
         out = std::move(fresh);
         return {};
     }
@@ -113,6 +115,13 @@ private:
     failure given_up(draft& d, failure why) {
         abandon(d);
         return why;
+    }
+    /// Makes the directory if somebody has removed it. The node still has its state, and must save
+    /// that before it stops.
+    [[gnu::cold]] bool is_made_again() {
+        std::vector<std::string> names;
+        return files_.list(directory_, names).code == errc::store_not_found &&
+               !files_.make_directory(directory_);
     }
     failure look_around(found_snapshots& found);
     failure look_at(snapshot_id const& id, found_snapshots& found);
@@ -196,7 +205,8 @@ failure files<Files>::receive(snapshot_head const& head, snapshot_digest const& 
                 codecs::concat(
                     {fresh.path(), ": the announced size does not match the number of chunks"})};
     std::vector<std::string> names;
-    if (auto f = files_.list(directory_, names)) return f;
+    if (auto f = files_.list(directory_, names))
+        if (f.code != errc::store_not_found || !is_made_again()) return f;
     bool const there = std::ranges::find(names, name) != names.end();
     bool is_same = false;
     if (there)

@@ -158,6 +158,8 @@ inline void count_message(int is_ours, int, int type, void const*, std::size_t, 
 /// A caller chooses how the two agree on a key, before it has proved anything. Other groups that
 /// OpenSSL allows would cost this side a hundred times as much (CVE-2002-20001).
 inline constexpr std::array<char const*, 2> cheap_groups{"X25519", "P-256"};
+/// Under TLS 1.2, the curve of a client's certificate must be in the list, too.
+inline constexpr std::array<char const*, 3> groups_for_client_keys{"X25519", "P-256", "P-384"};
 
 /// Lets the context use only those of these groups that the OpenSSL at hand has: one that is made
 /// for FIPS may lack X25519. False if it has none of them. (A list with a single unknown name would
@@ -176,7 +178,9 @@ inline failure set_rules(tls_files const& f, SSL_CTX& context) {
     static constexpr long certificates_bytes_max = 32L << 10U;
     if (SSL_CTX_set_min_proto_version(&context, f.mutual ? TLS1_3_VERSION : TLS1_2_VERSION) != 1)
         return openssl_failure();
-    if (!allow_only(cheap_groups, context))
+    bool const checks_clients = !f.mutual && !f.authorities.empty();
+    if (!(checks_clients ? allow_only(groups_for_client_keys, context)
+                         : allow_only(cheap_groups, context)))
         return {errc::certificate_invalid,
                 "TLS: this OpenSSL supports neither X25519 nor P-256 for key exchange; check its "
                 "configuration (openssl version -d)"};

@@ -53,7 +53,8 @@ std::string missing(std::string file, std::string const& scrape) {
         if (file[end] != '{') continue;
         std::istringstream labels{file.substr(end + 1, file.find('}', end) - end - 1)};
         for (std::string label; std::getline(labels >> std::ws, label, ',');) {
-            if (label.starts_with("job=")) continue;  // Prometheus adds it
+            if (label.starts_with("job=") || label.starts_with("exported_"))
+                continue;  // Prometheus's
             if (auto const is_not = std::min(label.find('!'), label.find("=~"));
                 is_not != label.npos)
                 label = label.substr(0, is_not) + "=\"";
@@ -63,7 +64,8 @@ std::string missing(std::string file, std::string const& scrape) {
     for (auto at = file.find("by ("); at != file.npos; at = file.find("by (", at + 1)) {
         std::istringstream labels{file.substr(at + 4, file.find(')', at) - at - 4)};
         for (std::string label; std::getline(labels >> std::ws, label, ',');)
-            if (label != "job" && label != "instance" && scrape.find(label + "=\"") == scrape.npos)
+            if (label != "job" && label != "instance" && !label.starts_with("exported_") &&
+                scrape.find(label + "=\"") == scrape.npos)
                 out += "by " + label + "\n";
     }
     return out;

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 #include <string>
 #include <system_error>
 #include <vector>
@@ -92,11 +93,12 @@ BOOST_AUTO_TEST_CASE(info_says_why_the_state_was_not_saved_until_it_is) {
     write(client, "a", "1");
     auto const directory = c.directory(1) + "/snapshots";
     std::filesystem::remove_all(directory);
+    std::ofstream{directory} << "in the way";
     BOOST_TEST(client.call({"SAVE"})->type == '-');
     BOOST_TEST(c.field(1, "rdb_last_bgsave_status") == "err");
     BOOST_TEST(c.field(1, "snapshot_error").starts_with("no snapshot was made: "), c.logs());
     BOOST_TEST(number(c, 1, "snapshot_next_try_seconds") <= 1U);
-    std::filesystem::create_directory(directory);
+    std::filesystem::remove(directory);  // the server makes it again
     BOOST_TEST(client.call({"SAVE"})->text == "OK");
     BOOST_TEST(c.field(1, "rdb_last_bgsave_status") == "ok");
     BOOST_TEST(c.field(1, "snapshot_error") == "");

@@ -65,6 +65,20 @@ BOOST_AUTO_TEST_CASE(snapshots_in_files_conform) {
     for (auto const& finding : snapshot_store_suite(on_real_disk)) BOOST_ERROR(finding);
 }
 
+BOOST_AUTO_TEST_CASE(a_directory_that_was_removed_is_made_again) {
+    temporary_directory const parent;
+    auto const path = parent.path() + "/snapshots";
+    real_store store{{path, {}}};
+    BOOST_REQUIRE(!store.open().second);
+    std::filesystem::remove_all(path);
+    auto const received = make_sample(10, 250);
+    real_store::draft d;
+    BOOST_TEST(!store.receive(received.head, received.id().digest, d));
+    std::filesystem::remove_all(path);
+    BOOST_TEST(!save_sample(store, make_sample(20, 250)).second);
+    BOOST_TEST(real_store({path, {}}).open().first.whole.size() == 1U);
+}
+
 BOOST_AUTO_TEST_CASE(damage_of_any_byte_is_found_and_names_the_file) {
     crash_disk clean;
     auto const s = saved_sample(clean);

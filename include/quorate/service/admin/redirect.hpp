@@ -27,10 +27,11 @@ inline std::string url_target(http_head const& head) {
 }
 
 /// The path and query for a redirect; empty if the request must not be redirected. Some clients
-/// send their token wherever they are redirected (rule: credentials-need-trust).
+/// send their token wherever they are redirected (rule: credentials-need-trust). A web page cannot
+/// read a redirect, and would follow it with `Origin: null`, which no server allows.
 inline std::string redirect_target(http_head const& head, bool may_send_token) {
-    bool const is_allowed =
-        head.count(server_field) == 0 && (may_send_token || head.count("Authorization") == 0);
+    bool const is_allowed = head.count(server_field) == 0 && head.count("Origin") == 0 &&
+                            (may_send_token || head.count("Authorization") == 0);
     return is_allowed ? url_target(head) : "";
 }
 
