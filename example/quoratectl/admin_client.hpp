@@ -88,10 +88,12 @@ public:
         if (a.status == 401 && own_.token.empty() && !own_.has_certificate)
             return at_.text + " needs a token: set QUORATE_TOKEN, or give --token-file";
         if (a.status == 401 && !service::may_send_credentials(at_, own_.trust))
-            return at_.text +
-                   " needs a token, which was not sent because this address was learned from a "
-                   "server and the connection has no TLS: add the address to --at, use --cacert, "
-                   "or allow it with --trust-network";
+            return at_.text + " needs a token, which was not sent because " +
+                   (service::is_loopback(at_.text)
+                        ? "this address was learned from a server and the connection has no TLS: "
+                          "add the address to --at, "
+                        : "the connection to another host has no TLS: ") +
+                   "use --cacert, or allow it with --trust-network";
         if (auto const text = a.text(); !text.empty())
             return at_.text + " refuses: " + service::terminal_text(text);
         return at_.text + " answers with HTTP status " + std::to_string(a.status) +

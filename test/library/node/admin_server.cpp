@@ -193,7 +193,7 @@ BOOST_AUTO_TEST_CASE(a_backup_is_resumed_in_the_middle_of_a_chunk) {
     BOOST_TEST(unfinished.read_some().starts_with("HTTP/1.1 200 "));
 }
 
-BOOST_AUTO_TEST_CASE(a_reload_revokes_a_token_and_a_broken_file_changes_nothing) {
+BOOST_AUTO_TEST_CASE(a_reload_revokes_a_token_even_if_the_file_is_broken) {
     wal_test::temporary_directory const secrets;
     auto const file = secrets.path() + "/access";
     std::string const old_token(32, 'o');
@@ -210,7 +210,7 @@ BOOST_AUTO_TEST_CASE(a_reload_revokes_a_token_and_a_broken_file_changes_nothing)
     BOOST_TEST(snapshot(old_token) == 200);
     BOOST_TEST(o.log() == "node 1: admin: ada at 127.0.0.1: snapshot\n");
 
-    write_secret(file, "ada admin");
+    write_secret(file, "ada admni token " + old_token + "\nbob admin token " + new_token);
     BOOST_TEST(o.admin->reload().text.find("line 1") != std::string::npos);
     BOOST_TEST(snapshot(new_token) == 401);
     BOOST_TEST(snapshot(old_token) == 200);
@@ -224,6 +224,7 @@ BOOST_AUTO_TEST_CASE(a_reload_revokes_a_token_and_a_broken_file_changes_nothing)
     BOOST_TEST(shows("/metrics", old_token, "\nquorate_reload_failing 1\n"));
     write_secret(file, "ada admin certificate ada");
     BOOST_TEST(o.admin->reload().text.find("the port requests no client") != std::string::npos);
+    BOOST_TEST(snapshot(old_token) == 401);
     write_secret(file, "ada admin token " + new_token);
     BOOST_TEST(!o.admin->reload());
     BOOST_TEST(snapshot(old_token) == 401);

@@ -302,7 +302,7 @@ def protect(f: Fleet, _: argparse.Namespace) -> None:
     f.ctl("autopilot --token-file read", "1 live")
     for line in "plan destroy 1", "autopilot pause", "catalog backup saved", "catalog rebuild":
         f.ctl(f"{line} --token-file read", "needs admin", 1)
-    (f.trial.root / "access").write_text(lines["admin"] + "typing error\n")
+    (f.trial.root / "access").write_text(lines["read"] + "typing error\n")
     until("the failed reload", lambda: "line 2" in f.ctl("status --token-file read"))
     f.trial.ctl("safe-to-stop 1 --wait 1 --token-file read", [1, 2, 3], 1, "could not start again")
     for server in f.trial.running:

@@ -74,12 +74,12 @@ def half_written_files_are_not_used(servers: list[Server]) -> None:
         assert shows(s, "second") and accepts(s, BOB) and not accepts(s, ADA[:40])
 
 
-def an_empty_access_file_does_not_hold_up_the_certificate(servers: list[Server]) -> None:
-    pathlib.Path("access").write_text("")
+def a_wrong_access_file_does_not_hold_up_the_certificate(servers: list[Server]) -> None:
+    pathlib.Path("access").write_text(f"user admni token {BOB}\n")
     shutil.copy("first/tls.crt", "tls.crt")
     for s in servers:
         until("the certificate that fits the key", lambda s=s: shows(s, "first"))
-        s.await_log("lists no users")
+        s.await_log("must be a right")
         until("only that error", lambda s=s: "-tls" not in reload_error(s, BOB))
         assert reload_error(s, BOB).startswith("--access: ") and is_failing(s, BOB)
 
@@ -118,7 +118,7 @@ def main() -> None:
             assert shows(s, "first") and accepts(s, ADA)
         links_are_switched(servers)
         half_written_files_are_not_used(servers)
-        an_empty_access_file_does_not_hold_up_the_certificate(servers)
+        a_wrong_access_file_does_not_hold_up_the_certificate(servers)
         a_corrected_file_ends_the_error(servers)
         no_port_takes_the_certificate_of_another_node(servers)
     print("renewal: ok")

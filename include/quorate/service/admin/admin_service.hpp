@@ -110,13 +110,18 @@ private:
         std::lock_guard const one_at_a_time{reload_guard_};
         std::optional<access_list> fresh;
         auto bad = read_files(fresh, which);
+        bool const is_refused = !fresh && !options_.access.empty() && which != port_files::tls;
+        auto const text = is_refused ? read_refused_access(options_.access) : std::nullopt;
+        if (text) bad.text += " (credentials that the access file lacks are revoked anyway)";
         if (which == port_files::all) hooks_->set_reload_error(bad.text);
-        post_job(strand_, [self = shared_from_this(), fresh = std::move(fresh), bad, which] {
+        post_job(strand_, [self = shared_from_this(), fresh = std::move(fresh), text, bad, which] {
             if (fresh) self->access_ = fresh;
+            // A mistake in one line must not keep a revoked token alive.
+            if (text && self->access_) self->access_->revoke_missing(*text);
             if (auto const port = self->port_.lock()) port->check_rights();
             if (bad && which != port_files::all) return;
             if (!bad) return self->hooks_->log("admin: the credentials were reloaded");
-            self->hooks_->log("reloading failed, so the old credentials stay in use: " + bad.text,
+            self->hooks_->log("reloading failed, so nothing new is in use: " + bad.text,
                               events::severity::warning);
         });
         return bad;

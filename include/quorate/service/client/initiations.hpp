@@ -48,7 +48,7 @@ struct reply_map {
             BOOST_TRY {
                 Value value{};
                 if (why || (machines::may_be_absent<Value> && bytes.empty()) ||
-                    decode_value(bytes, value))
+                    quorate::decode_value(bytes, value))
                     return driver::with_code(why, std::move(value));
                 text = "the reply does not decode; build the client with the server's types";
             }
@@ -86,7 +86,8 @@ struct initiate_client_call : driver::initiation<client_engine> {
         using operation_type = driver::handler_operation<std::decay_t<Handler>, executor_type, map,
                                                          error_code, bytes_view>;
         codecs::encoding_buffer buffer;
-        if constexpr (!std::is_same_v<Payload, no_query>) encode_value(buffer.out, payload);
+        if constexpr (!std::is_same_v<Payload, no_query>)
+            quorate::encode_value(buffer.out, payload);
         auto whole = call;
         whole.payload = buffer.out.view();
         auto slot = boost::asio::get_associated_cancellation_slot(handler);

@@ -13,6 +13,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/machines/earlier_answers.hpp>
 #include <quorate/node/retry.hpp>
+#include <quorate/service/client/trust.hpp>
 #include <quorate/service/port/any_tls.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <quorate/service/text/words.hpp>
@@ -48,7 +49,8 @@ struct client_options {
     std::string token{};
     /// A `quorate::client_tls` (client_tls.hpp). The default is plain text.
     service::any_client_tls tls{};
-    /// Without TLS, the token goes only to `servers`. This lets it go to learned addresses, too.
+    /// Without TLS, a client with a token takes only loopback addresses as `servers`, and uses no
+    /// learned ones. This lets the token go anywhere in plain text.
     bool trust_network = false;
 
     /// The time that a write or read may take, unless the call gives another.
@@ -106,6 +108,12 @@ inline failure check_client_options(client_options const& o) {
     if (o.timeout.value <= duration{} || o.silence.value <= duration{} ||
         o.connect_timeout.value <= duration{})
         return {errc::option_invalid, "timeout, silence and connect_timeout: must be positive"};
+    for (auto const& server : o.servers)
+        if (!o.token.empty() && !may_send_credentials({server}, {bool{o.tls}, o.trust_network}))
+            return {errc::option_invalid,
+                    "token: it would travel to " + server +
+                        " in plain text; set tls, or trust_network if you trust every host of "
+                        "that network"};
     if (auto bad = outside("writes_in_flight", o.writes_in_flight, machines::window_limits::writes))
         return bad;
     if (auto bad = outside("calls_max", o.calls_max, 1U << 24U)) return bad;

@@ -4,10 +4,11 @@
 #define QUORATE_SERVICE_CLIENT_TRUST_HPP
 
 #include <quorate/service/client/address_book.hpp>
+#include <quorate/service/text/loopback.hpp>
 
 namespace quorate::inline v1::service {
 
-/// Why a client may trust an address that its user did not give.
+/// Why a client may send its token to another host, or to an address that its user did not give.
 struct client_trust {
     /// It uses TLS, and verifies the server's certificate and host name.
     bool verifies_tls = false;
@@ -18,7 +19,7 @@ struct client_trust {
 /// Whether a token may be sent to this address. A learned address is what some node announced, and
 /// any program may listen there (rule: credentials-need-trust). Pure.
 inline bool may_send_credentials(server_address const& to, client_trust trust) {
-    return !to.is_learned() || trust.verifies_tls || trust.trusts_network;
+    return (!to.is_learned() && is_loopback(to.text)) || trust.verifies_tls || trust.trusts_network;
 }
 
 }  // namespace quorate::inline v1::service

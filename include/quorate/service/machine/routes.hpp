@@ -155,7 +155,12 @@ inline failure read_session_fields(http_head const& head, machine_route::kind ro
     constexpr std::string_view session = "Quorate-Session";
     constexpr std::string_view number = "Quorate-Number";
     bool const closes = route == machine_route::kind::close_session;
-    if (!closes && head.count(session) == 0 && head.count(number) == 0) return {};
+    if (!closes && head.count(session) == 0 && head.count(number) == 0) {
+        if (head.count("Idempotency-Key") == 0) return {};
+        return invalid_parameter("Idempotency-Key",
+                                 "does not keep a repeated command from being applied twice; send "
+                                 "Quorate-Session and Quorate-Number (doc/http.md), or remove it");
+    }
     auto const id = parse_position(head.field(session));
     if (!id || !id->at)
         return invalid_parameter(session, "must be a `session` that POST /v1/sessions returned");

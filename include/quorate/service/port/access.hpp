@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <filesystem>
+#include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -15,6 +17,9 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// The access file: who may use a port, and for what. Each line is one of
 ///
@@ -75,6 +80,20 @@ public:
     }
     std::span<access_entry const> entries() const { return entries_; }
 
+    /// For a new text of the file that has a mistake. Removes each credential that the text lacks,
+    /// and lowers the right of each that has a correct line with a lower one. Adds nothing.
+    void revoke_missing(std::string_view text) {
+        auto const lines = lines_of(text);
+        for (auto& e : std::exchange(entries_, {})) {
+            auto const line = std::ranges::find_if(
+                lines, [&](text_line const& l) { return has_credential(l.words, e); });
+            if (line == lines.end()) continue;
+            if (access_list parsed; parsed.add(line->words).empty())
+                e.may = std::min(e.may, parsed.entries_.front().may);
+            entries_.push_back(std::move(e));
+        }
+    }
+
     /// Adds the words of a line. Returns what is wrong, or an empty string. The message repeats no
     /// word, because any word of a wrong line may be a token.
     std::string add(std::vector<std::string> const& words) {
@@ -98,6 +117,13 @@ public:
     }
 
 private:
+    /// A token is recognized anywhere in a wrong line. A certificate's name might be a user's too.
+    static bool has_credential(std::vector<std::string> const& words, access_entry const& e) {
+        if (e.is_token) return std::ranges::find(words, e.credential) != words.end();
+        std::string name;
+        for (std::size_t i = 3; i < words.size(); ++i) name += (i == 3 ? "" : " ") + words[i];
+        return name == e.credential;
+    }
     static std::string refuse_credential(access_entry const& e) {
         auto const& text = e.credential;
         if (auto const odd = name_odd_character(text); !odd.empty() && e.is_token)
@@ -128,6 +154,16 @@ inline failure parse_access(std::string const& name, std::string_view text, acce
     return {};
 }
 
+/// The text of an access file that `read_access` has refused, if it can be read at all. Blocks.
+inline std::optional<std::string> read_refused_access(std::string const& path) {
+    std::error_code ec;
+    std::string text;
+    if (!std::filesystem::is_regular_file(codecs::to_path(path), ec) ||
+        !read_text(path, text).empty())
+        return std::nullopt;
+    return text;
+}
+
 /// Reads an access file. Blocks. After an error, `out` is unchanged. Errors: option_invalid.
 inline failure read_access(std::string const& path, access_list& out) {
     std::string text;
@@ -137,5 +173,7 @@ inline failure read_access(std::string const& path, access_list& out) {
 }
 
 }  // namespace quorate::inline v1::service
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -50,7 +50,7 @@ struct results_format {
 /// Writes and syncs the file, in place of any with that name. Blocks. Errors: store_*.
 template <class Results>
 failure write_results(std::string const& path, Results const& results) {
-    auto const body = encode_value(results);
+    auto const body = quorate::encode_value(results);
     writer head;
     head.bytes(std::as_bytes(std::span{Results::magic}));
     head.u32(results_format::version);
@@ -98,7 +98,7 @@ failure read_results(std::string const& path, Results& out) {
     if (fields.u64() != size - head.size()) return damaged();
     std::vector<std::byte> body(static_cast<std::size_t>(size - head.size()));
     if (auto f = files.read(file, head.size(), body, got)) return f;
-    if (codecs::crc32c(0, body) != checksum || !decode_value(body, out)) return damaged();
+    if (codecs::crc32c(0, body) != checksum || !quorate::decode_value(body, out)) return damaged();
     return out.is_sorted() ? failure{} : damaged();
 }
 

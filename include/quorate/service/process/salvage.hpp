@@ -19,12 +19,13 @@
 
 namespace quorate::inline v1::service {
 
-/// A new directory that is removed with its contents. An existing one is left alone.
+/// A new, private directory that is removed with its contents. An existing one is left alone.
 class scratch_directory {
 public:
     explicit scratch_directory(std::string const& path) : path_{codecs::to_path(path)} {
         if (!std::filesystem::create_directory(path_, error_) && !error_)
             error_ = std::make_error_code(std::errc::file_exists);
+        if (!error_) std::filesystem::permissions(path_, std::filesystem::perms::owner_all, error_);
     }
     scratch_directory(scratch_directory const&) = delete;
     scratch_directory& operator=(scratch_directory const&) = delete;

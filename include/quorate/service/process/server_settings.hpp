@@ -74,6 +74,7 @@ public:
         if (wants_help || wants_version) return "";
         for (auto const& variable : variables)
             if (error.empty()) error = read_variable(variable);
+        if (error.empty()) error = refuse_second_file();
         if (auto const* const named = strongest(config_flag_); named && error.empty()) {
             path_ = named->value;
             std::string text;
@@ -256,6 +257,10 @@ private:
         auto const meant = flags_.nearest(key);
         bool const lacks_only_suffix = setting_key(meant) == key && value.find("://") == value.npos;
         if (is_service_variable(name) && !lacks_only_suffix) return "";
+        // The setting that was meant may be a protection, such as the access file.
+        if (!meant.empty() && !is_service_variable(name))
+            return codecs::concat({"unknown variable ", in_quotes(name), "; did you mean ",
+                                   variable_of(meant), "? Correct it, or unset it"});
         warnings.push_back(
             codecs::concat({"the unknown variable ", in_quotes(name), " is ignored"}));
         if (!meant.empty())
@@ -334,18 +339,25 @@ private:
         return "";
     }
 
+    /// The file that is not read may name a protection, such as the access file.
+    [[gnu::cold]] std::string refuse_second_file() const {
+        auto const* const used = strongest(config_flag_);
+        for (auto const& v : values_)
+            if (used && v.row == used->row && v.source != setting_source::program &&
+                v.value != used->value)
+                return codecs::concat({config_flag_, " names both ", in_quotes(used->value),
+                                       " and, from ", v.place, ", ", in_quotes(v.value),
+                                       "; put all settings into one file"});
+        return "";
+    }
     /// Released command lines repeat flags, so the last value counts, and this is no error.
     [[gnu::cold]] void warn_of_hidden_values() {
         for (auto const& v : values_) {
             auto const& f = *v.row;
             auto const& used = *strongest(f.name);
             if (v.source == setting_source::program || v.value == used.value) continue;
-            if (f.name == config_flag_)
-                warnings.push_back(codecs::concat(
-                    {f.name, ": only ", in_quotes(used.value), " is read, and ", in_quotes(v.value),
-                     " from ", v.place, " is ignored; put all settings into one file"}));
-            else if (v.source == used.source && f.kind == flag_kind::setting && !may_repeat(f) &&
-                     !f.value.empty())
+            if (f.name != config_flag_ && v.source == used.source && f.kind == flag_kind::setting &&
+                !may_repeat(f) && !f.value.empty())
                 warnings.push_back(codecs::concat({f.name, " is repeated, so ", in_quotes(v.value),
                                                    " is ignored; give it once"}));
         }

@@ -8,7 +8,8 @@ BOOST_AUTO_TEST_SUITE(service_client_trust)
 // (rule: credentials-need-trust)
 BOOST_AUTO_TEST_CASE(credentials_go_to_a_learned_address_only_with_trust) {
     using quorate::service::may_send_credentials;
-    BOOST_TEST(may_send_credentials({"a:1"}, {}));
+    BOOST_TEST(may_send_credentials({"127.0.0.1:1"}, {}));
+    BOOST_TEST(!may_send_credentials({"a:1"}, {}));
     BOOST_TEST(!may_send_credentials({"a:1", {2}}, {}));
     BOOST_TEST(!may_send_credentials({"127.0.0.1:1", {2}}, {}));
     BOOST_TEST(may_send_credentials({"a:1", {2}}, {.verifies_tls = true}));

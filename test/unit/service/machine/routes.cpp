@@ -176,6 +176,7 @@ BOOST_AUTO_TEST_CASE(half_a_session_is_not_taken_for_none) {
     for (auto const& given : std::vector<header_fields>{
              {named_session},
              {{"Quorate-Number", "1"}},
+             {{"Idempotency-Key", "a1"}},
              {named_session, {"Quorate-Number", "0"}},
              {named_session, {"Quorate-Number", "1"}, {"Quorate-Number", "2"}},
              {{"Quorate-Session", session.substr(0, 33) + "0"}, {"Quorate-Number", "1"}},

@@ -61,6 +61,23 @@ BOOST_AUTO_TEST_CASE(the_file_means_the_same_however_it_was_saved) {
     }
 }
 
+BOOST_AUTO_TEST_CASE(a_file_with_a_mistake_still_revokes) {
+    auto const kept_after = [](std::string const& text) {
+        access_list list;
+        BOOST_REQUIRE(!parse_access("file", clean, list));
+        list.revoke_missing(text);
+        std::string kept;
+        for (auto const& e : list.entries()) kept += e.name + " " + to_string(e.may) + ";";
+        return kept;
+    };
+    BOOST_TEST(kept_after(clean + "cy wirte token x\n") == "ada admin;bob read;");
+    BOOST_TEST(kept_after("# ada admin token " + token + "\n") == "");
+    BOOST_TEST(kept_after("ada admni token " + token + "\nbob read certificate Bob\n") ==
+               "ada admin;");
+    BOOST_TEST(kept_after("ada read token " + token + "\nbob admin certificate Bob B\nx\n") ==
+               "ada read;bob read;");
+}
+
 BOOST_AUTO_TEST_CASE(a_wrong_line_is_named_and_its_token_is_not_repeated) {
     auto const names = [](std::string const& line, char const* part) {
         auto const text = error_of("\n" + line);

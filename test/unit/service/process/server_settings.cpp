@@ -149,7 +149,6 @@ BOOST_AUTO_TEST_CASE(a_mistake_names_its_place) {
           "dir = \u201Ca\u201D", "dir = \xE4", "join = maybe", "config = b"})
         BOOST_TEST(read(line).starts_with("F, line 1: "), line);
     BOOST_TEST(read("access = a", {"ACCESS="}).starts_with("QUORATE_SERVER_ACCESS is empty"));
-    BOOST_TEST((read("", {"ACESS=a"}).empty() && warnings().ends_with("QUORATE_SERVER_ACCESS?")));
 }
 
 BOOST_AUTO_TEST_CASE(a_file_means_the_same_however_it_was_saved) {
@@ -217,11 +216,14 @@ BOOST_AUTO_TEST_CASE(a_flag_is_not_taken_as_a_separate_value) {
     BOOST_TEST((read("", {}, {"--text", "--x"}).empty() && text == "--x"));
 }
 
+BOOST_AUTO_TEST_CASE(a_setting_that_would_be_dropped_is_refused) {
+    BOOST_TEST(read("zone = z", {}, {"--config", "first"}).find("from the command line, 'first'") !=
+               text.npos);
+    BOOST_TEST(read("", {"CONFIG=first"}).find("from QUORATE_SERVER_CONFIG, 'first'") != text.npos);
+    BOOST_TEST(read("", {"ACESS=a"}).find("did you mean QUORATE_SERVER_ACCESS?") != text.npos);
+}
+
 BOOST_AUTO_TEST_CASE(a_value_that_is_ignored_causes_a_warning) {
-    BOOST_TEST((read("zone = z", {}, {"--config", "first"}).empty() && o.zone == "z"));
-    BOOST_TEST(warnings().find("'first' from the command line is ignored") != text.npos);
-    BOOST_TEST(read("", {"CONFIG=first"}) == "");
-    BOOST_TEST(warnings().find("'first' from QUORATE_SERVER_CONFIG is ignored") != text.npos);
     BOOST_TEST((read("", {}, {"--access=a", "--access=b"}).empty() && o.access == "b"));
     BOOST_TEST(warnings() == "--access is repeated, so 'a' is ignored; give it once");
     BOOST_TEST(read("zone = a", {}, {"--zone=b", "--zone=b", "--host=a", "--host=b"}) == "");

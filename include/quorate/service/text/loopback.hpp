@@ -1,0 +1,32 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_SERVICE_TEXT_LOOPBACK_HPP
+#define QUORATE_SERVICE_TEXT_LOOPBACK_HPP
+
+#include <boost/asio/ip/address.hpp>
+#include <boost/system/error_code.hpp>
+#include <quorate/service/text/addresses.hpp>
+#include <quorate/service/text/words.hpp>
+#include <string_view>
+
+namespace quorate::inline v1::service {
+
+/// Also true for 127.0.0.1 as a socket of IPv6 reports it.
+inline bool is_loopback(boost::asio::ip::address const& a) {
+    namespace ip = boost::asio::ip;
+    if (a.is_v6() && a.to_v6().is_v4_mapped())
+        return ip::make_address_v4(ip::v4_mapped, a.to_v6()).is_loopback();
+    return a.is_loopback();
+}
+/// Whether the host of "host:port" is "localhost" or a loopback address. It looks up no name.
+inline bool is_loopback(std::string_view address) {
+    auto const parts = parse_strict_address(address);
+    if (!parts) return false;
+    boost::system::error_code ec;
+    auto const numeric = boost::asio::ip::make_address(parts->host, ec);
+    return ec ? same_word(parts->host, "localhost") : is_loopback(numeric);
+}
+
+}  // namespace quorate::inline v1::service
+
+#endif
