@@ -73,6 +73,7 @@ if(QUORATE_PRECOMPILE)
         "#ifdef BOOST_ASIO_SEPARATE_COMPILATION\n#include <boost/asio/impl/src.hpp>\n#endif\n")
     add_library(quorate_base STATIC "${PROJECT_BINARY_DIR}/base.cpp")
     target_link_libraries(quorate_base PRIVATE quorate_flags)
+    target_compile_definitions(quorate_flags INTERFACE QUORATE_OMIT_ADDED_FIELDS)  # as for tests
     target_precompile_headers(quorate_base PRIVATE test/base.hpp)
     if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND LINUX AND NOT CMAKE_CROSSCOMPILING)
         target_compile_definitions(quorate_flags INTERFACE
@@ -166,6 +167,7 @@ target_compile_definitions(quorate_sim PUBLIC
 add_library(quorate_test_main STATIC EXCLUDE_FROM_ALL test/main.cpp)
 target_link_libraries(quorate_test_main PRIVATE quorate::quorate)
 target_compile_options(quorate_test_main PRIVATE -O0 -g0)
+target_compile_definitions(quorate_test_main INTERFACE QUORATE_OMIT_ADDED_FIELDS)
 # The macros of Boost.Test count with __COUNTER__, which newer compilers call an extension of C.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 22)
     target_compile_options(quorate_test_main INTERFACE -Wno-c2y-extensions)

@@ -267,7 +267,8 @@ private:
     auto watch(Query query, answer<Query> const& last, std::optional<duration> timeout,
                Token&& token) {
         return start<answer<Query>, errc::frame_corrupt>(
-            {.kind = service::call_kind::watch, .unlike = service::tag_of(encode_value(last))},
+            {.kind = service::call_kind::watch,
+             .unlike = service::tag_of(quorate::encode_value(last))},
             timeout, static_cast<typename M::query>(std::move(query)), std::forward<Token>(token));
     }
 

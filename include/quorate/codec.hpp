@@ -44,6 +44,19 @@ namespace quorate::inline v1::codecs {
 /// The first byte of a whole encoded value that sets no `since` field.
 inline constexpr std::uint8_t codec_version = 1;
 
+/// Precondition: `T` has no obstacle.
+template <class T>
+consteval bool check_added_fields() {
+#ifndef QUORATE_OMIT_ADDED_FIELDS
+    static_assert(!contents_of<T>.has_added_field,
+                  "quorate codec: the type shown here contains a struct of the library with fields "
+                  "that are not encoded (codecs::added_field), and would arrive as T{}; copy what "
+                  "you need into a struct of your own, or, to keep reading existing data, define "
+                  "QUORATE_OMIT_ADDED_FIELDS (doc/changing_a_service.md)");
+#endif
+    return true;
+}
+
 }  // namespace quorate::inline v1::codecs
 
 namespace quorate::inline v1 {
@@ -56,7 +69,7 @@ concept codable = codecs::obstacle_to<T>() == codecs::obstacle::none;
 /// call it under your own type.
 template <class T>
 consteval bool check_codec() {
-    if constexpr (codable<T>) return true;
+    if constexpr (codable<T>) return codecs::check_added_fields<T>();
     else
         return codecs::report<decltype(codecs::find_obstacle<codecs::whole_value, 0, T>(
             codecs::type_list<>{}))>::made;
@@ -159,6 +172,7 @@ namespace quorate::inline v1 {
 /// which is 1 if there is none, and then the value as that release encodes it.
 template <class T>
 void encode_value(writer& out, T const& value) {
+    static_assert(check_codec<T>());
     codecs::write_whole(out, value, codecs::all_releases);
 }
 template <class T>
@@ -215,7 +229,8 @@ constexpr auto fingerprints_of(type_list<T...>) {
 /// other type has one fingerprint.
 template <class T>
 constexpr auto fingerprints_upto() {
-    if constexpr (shape<T>::is == kind::variant) return fingerprints_of(typename shape<T>::parts{});
+    if constexpr (shape<T>::is == kind::variant)
+        return codecs::fingerprints_of(typename shape<T>::parts{});
     else return std::array{quorate::fingerprint<T>()};
 }
 

@@ -40,21 +40,21 @@ struct admissible_name {
     static auto find() -> decltype(Finder::find(&M::admissible));
 
     template <class M, guard_fault Fault>
-    static constexpr void warn() {
+    static constexpr void report() {
         if constexpr (Fault == guard_fault::skips_commands)
-            QUORATE_WARN(
+            QUORATE_REFUSE(
                 M,
                 "state_machine: admissible is ignored for some or all commands; it must be static "
                 "bool admissible(command const&), or have such an overload for each alternative");
         else if constexpr (Fault == guard_fault::takes_any_type)
-            QUORATE_WARN(
+            QUORATE_REFUSE(
                 M,
                 "state_machine: the template admissible gets the whole command, not its "
                 "alternative; declare it with command const&, or constrain it to the alternatives");
         else if constexpr (Fault == guard_fault::not_callable)
-            QUORATE_WARN_IF_DECLARED(M, admissible,
-                                     "state_machine: admissible is ignored; it must be public "
-                                     "static bool admissible(command const&)");
+            QUORATE_REFUSE_IF_FUNCTION(M, admissible,
+                                       "state_machine: admissible is ignored; it must be public "
+                                       "static bool admissible(command const&)");
     }
 };
 
@@ -75,7 +75,7 @@ struct frees_space_name {
     static auto find() -> decltype(Finder::find(&M::frees_space));
 
     template <class M, guard_fault Fault>
-    static constexpr void warn() {
+    static constexpr void report() {
         if constexpr (Fault == guard_fault::skips_commands)
             QUORATE_WARN(
                 M,
@@ -134,8 +134,10 @@ class guard {
     using found = decltype(Name::template find<M, overload_finder<T>>());
 
 public:
-    /// The name belongs to one public member, which is no template.
-    static constexpr bool is_single = requires { Name::template address<M>(); };
+    /// The name belongs to one public function, which is no template.
+    static constexpr bool is_single = requires {
+        { Name::template address<M>() } -> optional_members::function_address;
+    };
     /// Whether a call on an object with a mutable `T` compiles, whatever it returns.
     template <class T>
     static constexpr bool loosely_takes = requires(M& m, T& c) { Name::call_on_object(m, c); };
@@ -239,7 +241,7 @@ auto is_admissible(typename M::command const& c) {
                   "state_machine: admissible must be static bool admissible(command const&), or "
                   "have such an overload for each alternative");
     if constexpr (!is_wrong || admissible::covers_all())
-        admissible_name::warn<M, admissible::fault()>();
+        admissible_name::report<M, admissible::fault()>();
     using answer = std::conditional_t<admissible::has_reasons(), admission, bool>;
     // Only the leader's own node writes stamps (rule: deadlines-fire-through-the-log).
     if constexpr (has_time<typename M::command>)
@@ -252,7 +254,7 @@ auto is_admissible(typename M::command const& c) {
 template <class M>
 constexpr bool marks_freeing_commands() {
     using marks = guard_of<frees_space_name, M>;
-    frees_space_name::warn<M, marks::fault_of_partial()>();
+    frees_space_name::report<M, marks::fault_of_partial()>();
     return marks::covers_any();
 }
 

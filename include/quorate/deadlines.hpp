@@ -73,7 +73,7 @@ public:
         deadlines all;
         in(all.by_key_);
         if (!in.ok()) return std::nullopt;
-        for (auto const& [key, at] : all.by_key_) all.by_time_.emplace(at, key);
+        for (auto const& row : all.by_key_) all.by_time_.emplace(row.second, row.first);
         return all;
     }
 

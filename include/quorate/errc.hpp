@@ -18,8 +18,8 @@ enum class errc : std::uint8_t {
     /// No leader is known. Wait for `until::leader_known`, or use another node if
     /// `status().removed` is true.
     no_leader,
-    /// The operation needs the leader, which `status().leader` names. A witness also rejects every
-    /// write, read, watch and backup with this error.
+    /// The operation needs the leader, which `status().leader` names. A witness, or a replica in
+    /// quarantine, also rejects every write, read, watch and backup with this error.
     not_leader,
     /// A limit is reached, a host is overloaded, a group's log awaits compaction, or a follower
     /// with a full disk lacks the entries for a read. Retry with fewer operations in flight, or at

@@ -35,7 +35,9 @@ consteval bool check_json() {
                       "quorate json: the JSON of this type can be nested deeper than 32 levels, "
                       "which the parser rejects; flatten the type, or give a part of it its own "
                       "encode and decode functions");
-    return check_codec<T>();
+    // JSON has the fields that the binary encoding omits.
+    if constexpr (codable<T>) return true;
+    else return check_codec<T>();
 }
 
 /// Writes a value as JSON, in one line of UTF-8 without a line end.

@@ -5,15 +5,17 @@
 
 #include <type_traits>
 
-/// Warns of a member of a state machine or policy that has the name of an optional member, but a
-/// form that the library cannot use. It is no error, because released programs with such a member
-/// compile, and the member may have another purpose.
+/// Reports a member of a state machine or policy that has the name of an optional member, but a
+/// form that the library cannot use. That is an error if results or rights would change without the
+/// member, and otherwise a warning.
 ///
-/// A field or private member causes no warning if its name is a common word: `fresh`, `freeze`,
-/// `commit`, `position`, `payload_bytes`, `symmetric`, `gates`, `lease`, `kind`, `text`, `renamed`,
-/// `free_space` or `quota`. In a final class, a polymorphic class or a class template, private and
-/// most overloaded members are not found. An observer's `on` is reported only if it matches no
-/// event. A `direct_writer`'s `release_lock`, `overlapper` and `use_huge_page` are never reported.
+/// A public field is never refused for having the name of a function. A field or private member is
+/// not reported if its name is a common word: `fresh`, `freeze`, `commit`, `position`,
+/// `payload_bytes`, `symmetric`, `gates`, `lease`, `kind`, `text`, `renamed`, `free_space` or
+/// `quota`. In a final class, a polymorphic class or a class template, private and most overloaded
+/// members are not found. An observer's `on` is reported only if it matches no event. A
+/// `direct_writer`'s `release_lock`, `overlapper` and `use_huge_page` are never reported. g++ 16
+/// prints only the first warning of a source file.
 namespace quorate::inline v1::optional_members {
 
 // NOLINTBEGIN(bugprone-macro-parentheses): the arguments are names.
@@ -27,6 +29,14 @@ namespace quorate::inline v1::optional_members {
         ::quorate::optional_members::warn<ignored_member, Type>();     \
     } while (false)
 
+/// Fails to compile with `message`.
+#define QUORATE_REFUSE(Type, message) \
+    static_assert(::quorate::optional_members::is_usable<Type>, message)
+
+/// Whether `member` is a single public function of `Type`.
+#define QUORATE_HAS_FUNCTION(Type, member) \
+    (requires { requires ::quorate::optional_members::function_address<decltype(&Type::member)>; })
+
 /// Warns if `member` is a single public function or static variable of `Type`. Use it for common
 /// words, such as `text`, which a correct type may use for a field or a private function.
 #define QUORATE_WARN_IF_PUBLIC(Type, member, message)                                         \
@@ -37,24 +47,43 @@ namespace quorate::inline v1::optional_members {
             QUORATE_WARN(Type, message);                                                      \
     } while (false)
 
-/// Warns if `Type` has any function or variable named `member`. Overloaded and private members are
-/// found because they make the name ambiguous in a class that inherits it twice. Nested types and
-/// enumerators do not count, since a command may be called `needs`.
-#define QUORATE_WARN_IF_DECLARED(Type, member, message)                                        \
-    do {                                                                                       \
-        struct rival {                                                                         \
-            int member;                                                                        \
-        };                                                                                     \
-        struct probe : ::quorate::optional_members::searched<Type>, rival {};                  \
-        constexpr bool is_single_member = requires { &Type::member; };                         \
-        constexpr bool is_ambiguous = !requires { &probe::member; };                           \
-        constexpr bool is_nested_type = requires { typename Type::member; };                   \
-        constexpr bool is_enumerator =                                                         \
-            requires { requires std::is_enum_v<decltype(Type::member)>; };                     \
-        if constexpr (is_single_member || (is_ambiguous && !is_nested_type && !is_enumerator)) \
-            QUORATE_WARN(Type, message);                                                       \
+/// Runs `report` if `Type` has any function or variable named `member`, except a public variable
+/// if `only_functions`. Overloaded and private members are found because they make the name
+/// ambiguous in a class that inherits it twice. Nested types and enumerators do not count, since a
+/// command may be called `needs`.
+#define QUORATE_IF_DECLARED(Type, member, only_functions, report)                           \
+    do {                                                                                    \
+        struct rival {                                                                      \
+            int member;                                                                     \
+        };                                                                                  \
+        struct probe : ::quorate::optional_members::searched<Type>, rival {};               \
+        constexpr bool is_single_member = requires { &Type::member; };                      \
+        constexpr bool is_wanted = !only_functions || QUORATE_HAS_FUNCTION(Type, member);   \
+        constexpr bool is_ambiguous = !requires { &probe::member; };                        \
+        constexpr bool is_nested_type = requires { typename Type::member; };                \
+        constexpr bool is_enumerator =                                                      \
+            requires { requires std::is_enum_v<decltype(Type::member)>; };                  \
+        if constexpr (is_single_member ? is_wanted                                          \
+                                       : is_ambiguous && !is_nested_type && !is_enumerator) \
+            report;                                                                         \
     } while (false)
+
+#define QUORATE_WARN_IF_DECLARED(Type, member, message) \
+    QUORATE_IF_DECLARED(Type, member, false, QUORATE_WARN(Type, message))
+/// For a member that must be a constant.
+#define QUORATE_REFUSE_IF_DECLARED(Type, member, message) \
+    QUORATE_IF_DECLARED(Type, member, false, QUORATE_REFUSE(Type, message))
+/// For a member that must be a function.
+#define QUORATE_REFUSE_IF_FUNCTION(Type, member, message) \
+    QUORATE_IF_DECLARED(Type, member, true, QUORATE_REFUSE(Type, message))
 // NOLINTEND(bugprone-macro-parentheses)
+
+template <class T>
+inline constexpr bool is_usable = false;
+
+template <class Address>
+concept function_address = std::is_member_function_pointer_v<Address> ||
+                           std::is_function_v<std::remove_pointer_t<Address>>;
 
 struct no_members {};
 
@@ -80,7 +109,7 @@ using searched = std::conditional_t<std::is_class_v<T> && !std::is_final_v<T> &&
 // reporting the marker. The amalgamated header lacks this include guard, and so keeps its lines.
 #if defined(__GNUC__) && defined(QUORATE_OPTIONAL_MEMBERS_HPP) && __INCLUDE_LEVEL__ > 0
 #pragma GCC system_header
-# 78 __FILE__
+# 112 __FILE__
 #endif
 
 /// Makes the compiler print the message of the deprecated function `Message::warning`, once for

@@ -137,10 +137,10 @@ constexpr bool commits(Q const& q, slot_set acked) {
         acked = acked & slot_set::first(std::ranges::size(q.members()));
     if constexpr (quorums::split_quorum_rule<Q>) return q.commits(acked);
     else {
-        QUORATE_WARN_IF_DECLARED(Q, commits,
-                                 "quorum_system: commits is ignored, and is_quorum decides; it "
-                                 "needs both bool commits(slot_set) const and bool "
-                                 "elects(slot_set) const");
+        QUORATE_REFUSE_IF_FUNCTION(Q, commits,
+                                   "quorum_system: commits is ignored, and is_quorum decides; it "
+                                   "needs both bool commits(slot_set) const and bool "
+                                   "elects(slot_set) const");
         return q.is_quorum(acked);
     }
 }
@@ -152,10 +152,10 @@ constexpr bool elects(Q const& q, slot_set votes) {
         votes = votes & slot_set::first(std::ranges::size(q.members()));
     if constexpr (quorums::split_quorum_rule<Q>) return q.elects(votes);
     else {
-        QUORATE_WARN_IF_DECLARED(Q, elects,
-                                 "quorum_system: elects is ignored, and is_quorum decides; it "
-                                 "needs both bool commits(slot_set) const and bool "
-                                 "elects(slot_set) const");
+        QUORATE_REFUSE_IF_FUNCTION(Q, elects,
+                                   "quorum_system: elects is ignored, and is_quorum decides; it "
+                                   "needs both bool commits(slot_set) const and bool "
+                                   "elects(slot_set) const");
         return q.is_quorum(votes);
     }
 }

@@ -31,9 +31,9 @@ struct release {
 ///
 ///     quorate::since<2, std::uint32_t> priority{};
 ///
-/// Where the field is absent, as in data of an earlier release, it is `T{}`; a default member
-/// initializer does not change that. A value with only such defaults has the encoding of the
-/// earlier release.
+/// Where the field is absent, as in data of an earlier release, it is `T{}`. So a node does not
+/// start if a default member initializer gives it another value. A value with only such defaults
+/// has the encoding of the earlier release.
 template <unsigned Release, class T>
 class since {
     static_assert(2 <= Release && Release <= 128,

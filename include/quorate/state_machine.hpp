@@ -23,6 +23,17 @@
 
 namespace quorate::inline v1::machines {
 
+template <class M>
+concept loads_in_place = requires { requires M::loads_in_place; };
+template <class M>
+concept declares_save_or_load =
+    requires(M& m, writer& out) { m.save(out); } || requires(M& m, reader& in) { m.load(in); } ||
+    requires { requires !std::is_member_object_pointer_v<decltype(&M::save)>; } ||
+    requires { requires !std::is_member_object_pointer_v<decltype(&M::load)>; };
+/// The state of such a machine is its fields, in order.
+template <class M>
+concept saves_fields = std::is_aggregate_v<M> && !declares_save_or_load<M> && !loads_in_place<M>;
+
 /// With a factory, a member of that name may have another purpose.
 template <class M>
 concept makes_fresh = requires(M const& m) { static_cast<M>(m.fresh()); };
@@ -34,8 +45,9 @@ struct renewal {
     static constexpr bool has_fresh = requires(M const& m) { m.fresh(); };
     static constexpr bool is_copied =
         std::is_trivially_copyable_v<M> && std::is_trivially_copy_constructible_v<M>;
-    /// False if the fresh machine is default-constructed although the initial one has data.
-    static constexpr bool keeps_settings = has_fresh || is_copied || std::is_empty_v<M>;
+    /// False if a machine that was loaded from a snapshot may lack data of the initial one.
+    static constexpr bool keeps_settings =
+        has_fresh || is_copied || std::is_empty_v<M> || saves_fields<M>;
     static constexpr bool is_possible = has_fresh || is_copied || std::default_initializable<M>;
 
     static M of([[maybe_unused]] M const& initial) {
@@ -59,8 +71,6 @@ concept returns_result = returns_result_with<M, entry_place> || returns_result_w
                          returns_result_with<M, context> || takes_completion<M>;
 
 template <class M>
-concept loads_in_place = requires { requires M::loads_in_place; };
-template <class M>
 concept saves_files = loads_in_place<M> && requires { &M::save_files; };
 
 template <class M>
@@ -72,15 +82,7 @@ template <class M>
 concept saves_canonically =
     !saves_files<M> && !has_state_digest<M> && !requires { requires !M::compares_states; };
 
-template <class M>
-concept declares_save_or_load =
-    requires(M& m, writer& out) { m.save(out); } || requires(M& m, reader& in) { m.load(in); } ||
-    requires { requires !std::is_member_object_pointer_v<decltype(&M::save)>; } ||
-    requires { requires !std::is_member_object_pointer_v<decltype(&M::load)>; };
 inline constexpr std::uint64_t trial_load_bytes_default = 64U << 20U;
-/// The state of such a machine is its fields, in order.
-template <class M>
-concept saves_fields = std::is_aggregate_v<M> && !declares_save_or_load<M> && !loads_in_place<M>;
 
 }  // namespace quorate::inline v1::machines
 
@@ -147,9 +149,9 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// 1. the factory that the node was constructed with (not for a durable machine);
 /// 2. `M fresh() const`;
 /// 3. a copy of the initial machine, if its type is trivially copyable. Pointers are copied too, so
-///    a node warns about such a machine, unless it declares `loads_in_place` (in_place_machine);
-/// 4. the default constructor. This loses the settings of a machine that was passed to the node, so
-///    such a node reports events::machine_warning when it starts.
+///    a machine with a pointer must declare `loads_in_place` as true or false (in_place_machine);
+/// 4. the default constructor. A machine with its own `load` would lose its settings that way, so
+///    passing such a machine to a node does not compile.
 ///
 /// An aggregate that has neither `save` nor `load` does not need them: its fields are encoded in
 /// order, as by `out(first, second, ...)`.
@@ -396,28 +398,32 @@ consteval bool check_apply() {
     }
 }
 
-/// Warns of the members for a program's own store that a node would ignore.
+/// Reports the members for a program's own store that a node would ignore.
 template <class M>
-constexpr void warn_of_ignored_store() {
+constexpr void check_ignored_store() {
     if constexpr (!requires { typename std::bool_constant<M::loads_in_place>; })
-        QUORATE_WARN_IF_DECLARED(M, loads_in_place,
-                                 "state_machine: loads_in_place is ignored; it must be public "
-                                 "static constexpr bool");
+        QUORATE_REFUSE_IF_DECLARED(M, loads_in_place,
+                                   "state_machine: loads_in_place is ignored; it must be public "
+                                   "static constexpr bool");
     if constexpr (!requires { typename std::bool_constant<M::resumes_after_stop>; })
         QUORATE_WARN_IF_DECLARED(M, resumes_after_stop,
                                  "state_machine: resumes_after_stop is ignored; it must be public "
                                  "static constexpr bool");
-    if constexpr (in_place_machine<M> && !has_state_digest<M>)
-        QUORATE_WARN_IF_PUBLIC(M, state_digest,
-                               "state_machine: state_digest is ignored; it must be public "
-                               "std::uint64_t state_digest() const");
+    if constexpr (!has_state_digest<M>)
+        QUORATE_REFUSE_IF_FUNCTION(M, state_digest,
+                                   "state_machine: state_digest is ignored; it must be public "
+                                   "std::uint64_t state_digest() const");
+    if constexpr (!requires { typename std::bool_constant<M::compares_results>; })
+        QUORATE_REFUSE_IF_DECLARED(M, compares_results,
+                                   "state_machine: compares_results is ignored; it must be public "
+                                   "static constexpr bool");
     if constexpr (!in_place_machine<M> && !snapshottable_machine<M> && requires {
                       &M::load_files;
                       &M::staging_directory;
                   })
-        QUORATE_WARN_IF_PUBLIC(M, save_files,
-                               "state_machine: save_files is ignored without static constexpr "
-                               "bool loads_in_place = true");
+        QUORATE_REFUSE_IF_FUNCTION(M, save_files,
+                                   "state_machine: save_files is ignored without static constexpr "
+                                   "bool loads_in_place = true");
     if constexpr (!damage_reporting_machine<M>)
         QUORATE_WARN_IF_PUBLIC(M, storage_damage,
                                "state_machine: storage_damage is ignored; it must be public "
@@ -439,7 +445,7 @@ consteval bool check_state() {
                       "state_machine: resumes_after_stop needs loads_in_place, void "
                       "sync_with_token(std::string const&) and std::string stored_token() const, "
                       "and no commit or position");
-    warn_of_ignored_store<M>();
+    check_ignored_store<M>();
     static_assert(snapshottable_machine<M> || saves_fields<M> || saves_files<M>,
                   "state_machine: needs void save(writer&) const and void load(reader&); only an "
                   "aggregate may omit both");
@@ -456,21 +462,21 @@ consteval bool check_state() {
 template <class M>
 constexpr bool admits_first_alternative() {
     if constexpr (requires { &M::admissible; })
-        return requires(typename M::command const& c) { M::admissible(get<0>(c)); };
+        return requires(typename M::command const& c) { M::admissible(std::get<0>(c)); };
     else return false;
 }
 
-/// Warns of overloads of `apply` that are close to a refinement, but would never be called. The
+/// Reports overloads of `apply` that are close to a refinement, but would never be called. The
 /// braces exclude templates, which might not compile with these arguments.
 template <class M, class Command = typename M::command, class Result = typename M::result>
-constexpr void warn_of_ignored_apply() {
+constexpr void check_ignored_apply() {
     constexpr bool takes_place = requires(M& m, Command c, entry_place at) {
         m.apply(std::move(c), {at});
     } || requires(M& m, Command c, entry_place at) { m.apply(c, {at}); };
     if constexpr (takes_place && !placing_machine<M> && !takes_context<M, Command>)
-        QUORATE_WARN(M,
-                     "state_machine: apply with an entry_place is ignored; it must be "
-                     "result apply(command, entry_place const&)");
+        QUORATE_REFUSE(M,
+                       "state_machine: apply with an entry_place is ignored; it must be "
+                       "result apply(command, entry_place const&)");
     constexpr bool takes_spans = [] {
         if constexpr (std::is_void_v<Result>)
             return requires(M& m, std::span<Command> all) { m.apply({all}); } &&
@@ -487,38 +493,40 @@ constexpr void warn_of_ignored_apply() {
                      "second span if the result is void");
 }
 
-/// Warns of the optional members that check_state_machine does not refuse, but a node would ignore.
+/// Reports the optional members that a node would ignore.
 template <class M>
-constexpr void warn_of_ignored_members() {
-    if constexpr (state_machine<M> && applies_whole<M>) warn_of_ignored_apply<M>();
+constexpr void check_ignored_members() {
+    if constexpr (state_machine<M> && applies_whole<M>) check_ignored_apply<M>();
     if constexpr (!requires(M& m, std::uint32_t level) { m.use_level(level); })
-        QUORATE_WARN_IF_DECLARED(M, use_level,
-                                 "state_machine: use_level is ignored; it must be public void "
-                                 "use_level(std::uint32_t)");
+        QUORATE_REFUSE_IF_FUNCTION(M, use_level,
+                                   "state_machine: use_level is ignored; it must be public void "
+                                   "use_level(std::uint32_t)");
     if constexpr (!requires(std::uint32_t level) { M::snapshot_version_at(level); })
-        QUORATE_WARN_IF_DECLARED(M, snapshot_version_at,
-                                 "state_machine: snapshot_version_at is ignored; it must be public "
-                                 "static std::uint32_t snapshot_version_at(std::uint32_t level)");
+        QUORATE_REFUSE_IF_FUNCTION(
+            M, snapshot_version_at,
+            "state_machine: snapshot_version_at is ignored; it must be public "
+            "static std::uint32_t snapshot_version_at(std::uint32_t level)");
     if constexpr (!requires { M::snapshot_version; })
-        QUORATE_WARN_IF_DECLARED(M, snapshot_version,
-                                 "state_machine: snapshot_version is ignored; it must be public "
-                                 "static constexpr std::uint32_t");
+        QUORATE_REFUSE_IF_DECLARED(M, snapshot_version,
+                                   "state_machine: snapshot_version is ignored; it must be public "
+                                   "static constexpr std::uint32_t");
     if constexpr (!requires { M::trial_load_bytes; })
         QUORATE_WARN_IF_DECLARED(M, trial_load_bytes,
                                  "state_machine: trial_load_bytes is ignored; it must be public "
                                  "static constexpr std::uint64_t");
     if constexpr (!requires { M::level_at_first; })
-        QUORATE_WARN_IF_DECLARED(M, level_at_first,
-                                 "state_machine: level_at_first is ignored; it must be public "
-                                 "static constexpr std::uint32_t");
+        QUORATE_REFUSE_IF_DECLARED(M, level_at_first,
+                                   "state_machine: level_at_first is ignored; it must be public "
+                                   "static constexpr std::uint32_t");
     if constexpr (!has_time<typename M::command> &&
                   requires(M& m, context const& at) { m.on_deadline({at}); })
-        QUORATE_WARN(M,
-                     "state_machine: on_deadline is never called; append quorate::with_time to the "
-                     "std::variant of commands");
-    if constexpr (!requires(M const& m) { m.fresh(); })
-        QUORATE_WARN_IF_PUBLIC(
-            M, fresh, "state_machine: fresh is ignored; it must be public M fresh() const");
+        QUORATE_REFUSE(
+            M,
+            "state_machine: on_deadline is never called; append quorate::with_time to the "
+            "std::variant of commands");
+    if constexpr (
+        !requires(M const& m) { m.fresh(); } && requires(M& m) { m.fresh(); })
+        QUORATE_REFUSE(M, "state_machine: fresh is ignored; it must be public M fresh() const");
     if constexpr (durable_machine<M> && !syncing_machine<M>)
         QUORATE_WARN_IF_PUBLIC(M, sync_commits,
                                "state_machine: sync_commits is ignored; it must be public "
@@ -535,10 +543,11 @@ constexpr void warn_of_ignored_members() {
             requires(M& m) {
                 { m.position() } -> std::convertible_to<machine_position>;
             })
-            QUORATE_WARN(M,
-                         "state_machine: commit and position are ignored; a durable machine needs "
-                         "public void commit(machine_position const&), "
-                         "machine_position position() const and M fresh() const");
+            QUORATE_REFUSE(
+                M,
+                "state_machine: commit and position are ignored; a durable machine needs "
+                "public void commit(machine_position const&), "
+                "machine_position position() const and M fresh() const");
     } else if constexpr (!requires(M const& m) { m.payload_bytes(); }) {
         QUORATE_WARN_IF_PUBLIC(M, payload_bytes,
                                "state_machine: payload_bytes may be ignored; it must be "
@@ -566,7 +575,7 @@ consteval bool check_state_machine() {
         requires { typename M::command; }, "state_machine: needs a member type command");
     static_assert(machines::check_apply<M>() && machines::check_types<M>());
     // A member function of that name that cannot be asked so would never be asked.
-    constexpr bool has_admissible = requires { &M::admissible; };
+    constexpr bool has_admissible = QUORATE_HAS_FUNCTION(M, admissible);
     constexpr bool can_be_asked = requires(typename M::command const& c) {
         { M::admissible(c) } -> std::same_as<bool>;
     } || requires(typename M::command const& c) {
@@ -576,7 +585,7 @@ consteval bool check_state_machine() {
     static_assert(!has_admissible || can_be_asked || machines::admits_first_alternative<M>(),
                   "state_machine: admissible must be static bool admissible(command const&), or "
                   "have such an overload for each alternative");
-    constexpr bool has_level = requires { &M::use_level; };
+    constexpr bool has_level = QUORATE_HAS_FUNCTION(M, use_level);
     constexpr bool takes_level = requires(M& m) { m.use_level(std::uint32_t{}); };
     static_assert(!has_level || takes_level,
                   "state_machine: use_level must be void use_level(std::uint32_t)");
@@ -592,15 +601,17 @@ consteval bool check_state_machine() {
         static_assert(!machines::result_list<M>::has_own,
                       "state_machine: apply for batches needs every command to return the member "
                       "type result; remove that apply, or return result");
-    constexpr bool has_freeze = requires { &M::freeze; };
+    constexpr bool has_freeze = QUORATE_HAS_FUNCTION(M, freeze);
     static_assert(!has_freeze || machines::freezes<M>,
                   "state_machine: freeze must be const, take no parameters, and return a movable "
                   "value that has void save(writer&) const");
-    constexpr bool has_position = requires { &M::position; } || requires { &M::commit; };
+    constexpr bool has_position =
+        QUORATE_HAS_FUNCTION(M, position) || QUORATE_HAS_FUNCTION(M, commit);
     static_assert(
         !has_position || durable_machine<M>,
         "state_machine: a durable machine, which stores its own state, needs void "
-        "commit(machine_position const&), machine_position position() const and M fresh() const");
+        "commit(machine_position const&), machine_position position() const and M fresh() const; "
+        "rename a function commit or position that has another purpose");
     constexpr bool has_version = requires { &M::snapshot_version; };
     constexpr bool is_constant =
         requires { requires std::same_as<decltype(&M::snapshot_version), std::uint32_t const*>; };
@@ -610,7 +621,7 @@ consteval bool check_state_machine() {
     static_assert(!loads_older || has_version,
                   "state_machine: load(reader&, std::uint32_t) needs a static constexpr "
                   "std::uint32_t snapshot_version, the version that save writes");
-    machines::warn_of_ignored_members<M>();
+    machines::check_ignored_members<M>();
     return true;
 }
 

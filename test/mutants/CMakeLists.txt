@@ -55,7 +55,7 @@ set(simulated sim/direct_writes.cpp sim/fleet.cpp sim/scenarios.cpp sim/states.c
     sim/existing_stores.cpp sim/autopilot.cpp)
 set(nodes library/node/changed_types.cpp library/node/comparing.cpp library/node/instantiation.cpp
     library/node/leader_wait.cpp library/node/levels.cpp library/node/machine_settings.cpp
-    library/node/membership.cpp
+    library/node/membership.cpp library/node/importing.cpp library/node/quarantine.cpp
     library/node/offices.cpp library/node/reading.cpp library/node/releases.cpp
     library/node/time.cpp library/node/time_firing.cpp library/node/time_limits.cpp
     library/node/time_states.cpp library/node/time_upgrade.cpp library/node/watching.cpp)

@@ -4,6 +4,7 @@
 // Services that keep structs of the library, for structs.py. This file also compiles with the
 // headers of fb26f50a. The variable REGISTRY names the state machine; without it, the program
 // prints the JSON of a sample.
+#define QUORATE_OMIT_ADDED_FIELDS 1
 #include <cstdlib>
 #include <iostream>
 #include <map>

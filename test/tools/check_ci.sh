@@ -56,6 +56,7 @@ queue_checks() {
     later measure_echo_server
     later compiling python3 test/tools/must_not_compile.py g++
     later compiling python3 test/tools/must_not_compile.py clang++-16 --only ignored_
+    later compiling test/compile/own_functions/run
     later measure_echo_server
 }
 

@@ -46,9 +46,10 @@ IN_NAMESPACE = files_matching(
     "test/servers/groups/separate_server.cpp", "example/raw_cluster/", "example/tutorial/")
 # These headers are read with the sources: their `counter` conflicts with that of the benchmarks.
 WITH_SOURCES = files_matching("test/library/node/")
-# What must not compile, what old releases wrote, and what is for another system or needs a library
+# What is only compiled, what old releases wrote, and what is for another system or needs a library
 # that may be missing, is no matter of clang-tidy. rules_src.hpp would only add a second engine.
 EXEMPT = files_matching("test/compile/must_not_compile/", "test/released/", "test/platforms/",
+                        "test/compile/own_functions/program.cpp",
                         "test/bench/cowsql.cpp", "example/grpc_cluster/", "example/notes/",
                         "**/windows_*", "include/quorate/rules_src.hpp")
 ENGINE = "include/quorate/driver/engine.hpp"
@@ -56,7 +57,7 @@ ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
 # clang-tidy skips system headers. A header of the library is one, unless a unit has included it by
 # its full path before any other file does.
 FLAGS = ["-std=c++20", "-Iinclude", "-Iexample", "-Itest", "-Wno-everything", "-Wnonnull",
-         "-Wreserved-identifier", "--system-header-prefix=quorate/",
+         "-Wreserved-identifier", "--system-header-prefix=quorate/", "-DQUORATE_OMIT_ADDED_FIELDS",
          *(f'-DQUORATE_{name}="."' for name in PATHS)]
 
 

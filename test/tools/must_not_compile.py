@@ -5,10 +5,11 @@
 compiler prints, or a note of it, must have the text that the first line of the file names:
 // error: <regex>
 
-A file with the first line `// warnings` must compile instead. Exactly those of its lines that
-follow a comment `// warning: <regex>` must cause a warning, with that text. The library is included
-as a system header, as an installed one is, because compilers hide most warnings of those. g++ 16
-prints only the first such warning of a unit, so only clang must print them all.
+A file with the first line `// warnings` has many cases. Exactly those of its lines that follow a
+comment `// warning: <regex>` or `// refused: <regex>` must cause a warning or an error, with that
+text. The library is included as a system header, as an installed one is, because compilers hide
+most warnings of those. g++ 16 prints only the first such warning of a unit, so only clang must
+print them all.
 
   must_not_compile.py [compiler...] [--only word]
 
@@ -33,6 +34,7 @@ NO_LIMIT = {True: "-ferror-limit=0", False: "-fmax-errors=0"}  # clang's word, a
 
 WANTED = re.compile(r"// error: (.+)")
 WANTED_WARNING = re.compile(r" *// warning: (.+)")
+WANTED_REFUSAL = re.compile(r" *// refused: (.+)")
 INCLUDE = re.compile(r"^#include <.*>.*$", re.M)
 ERROR = re.compile(r"^\S.*?: (?:fatal )?error: ")
 WARNING = re.compile(r"^\S.*?: warning: ")
@@ -70,10 +72,16 @@ def diagnostics_of(output: str, kind: re.Pattern[str]) -> list[list[str]]:
 def warning_problems(compiler: str, path: pathlib.Path, errors: list[list[str]],
                      warnings: list[list[str]]) -> list[str]:
     name = path.relative_to(ROOT).as_posix()
-    problems = [f"{name}: {compiler} refuses it:\n{text}"
-                for text in map("\n".join, errors) if f"{path}:" in text]
+    problems = []
     lines = path.read_text().splitlines()
     for number, previous in enumerate(lines, start=2):
+        refusals = "\n".join(text for text in map("\n".join, errors) if f"{path}:{number}:" in text)
+        if refused := WANTED_REFUSAL.match(previous):
+            if not re.search(refused[1], refusals):
+                problems.append(f"{name}:{number}: {compiler} does not say '{refused[1]}'")
+            continue
+        if refusals:
+            problems.append(f"{name}:{number}: {compiler} refuses it:\n{refusals}")
         said = [line for warning in warnings for line in warning
                 if WARNING.match(line) and warning_place(path, warning) == number]
         wanted = WANTED_WARNING.match(previous)

@@ -129,7 +129,7 @@ public:
         while (seen_.groups().contains(id.group) || first.groups.find(id.group)) --id.group.value;
         add_contacts(b.hosts);
         if (is_automatic()) b.suspended[binding::probation_mark] = {};
-        b.founding = encode_value(all);
+        b.founding = quorate::encode_value(all);
         return b;
     }
 

@@ -168,7 +168,7 @@ public:
     void take_edits(std::vector<edit>& out, std::size_t bytes_max) {
         std::size_t bytes = 0;
         auto const add = [&](group_id, step const& s) {
-            bytes += encode_value(s.edits).size();
+            bytes += quorate::encode_value(s.edits).size();
             out.insert(out.end(), s.edits.begin(), s.edits.end());
         };
         take_while(step_kind::record, add, [&] { return bytes < bytes_max; });

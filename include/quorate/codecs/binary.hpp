@@ -115,7 +115,7 @@ bool is_accepted([[maybe_unused]] T value) {
         return is_known(value);
     } else {
         if constexpr (requires { is_known(value); })
-            QUORATE_WARN(T, "quorate codec: is_known is ignored; it must return bool");
+            QUORATE_REFUSE(T, "quorate codec: is_known is ignored; it must return bool");
         return true;
     }
 }
@@ -124,7 +124,7 @@ template <class T>
 void write_enum(writer& out, T value) {
     if constexpr (checked_enum<T>)
         if (value != T{} && !is_known(value)) field_access::notes(out).has_invalid = true;
-    write_scalar(out, value);
+    codecs::write_scalar(out, value);
 }
 
 /// A count as u32, then the elements.
@@ -137,9 +137,9 @@ void write_elements(writer& out, Container const& values) {
     if constexpr (byte_like<element> && std::ranges::contiguous_range<Container>)
         out.bytes(std::as_bytes(std::span{values}));
     else if constexpr (shape<Container>::is == kind::map)
-        for (auto const& [key, value] : values) {
-            codecs::write(out, key);
-            codecs::write(out, value);
+        for (auto const& row : values) {
+            codecs::write(out, row.first);
+            codecs::write(out, row.second);
         }
     else if constexpr (std::same_as<element, bool>)
         for (bool value : values) codecs::write(out, value);
@@ -165,11 +165,12 @@ template <class T>
 void write(writer& out, T const& value) {
     constexpr kind is = shape<T>::is;
     if constexpr (is == kind::boolean) out.u8(value ? 1 : 0);
-    else if constexpr (is == kind::integer || is == kind::floating) write_scalar(out, value);
+    else if constexpr (is == kind::integer || is == kind::floating)
+        codecs::write_scalar(out, value);
     else if constexpr (is == kind::enumeration) codecs::write_enum(out, value);
     else if constexpr (is == kind::string) out.text(value);
     else if constexpr (is == kind::sequence || is == kind::map || is == kind::set)
-        write_elements(out, value);
+        codecs::write_elements(out, value);
     else if constexpr (is == kind::array)
         for (auto const& element : value) codecs::write(out, element);
     else if constexpr (is == kind::optional) {
@@ -182,9 +183,9 @@ void write(writer& out, T const& value) {
         if (value.valueless_by_exception()) field_access::notes(out).has_invalid = true;
         else std::visit([&](auto const& v) { codecs::write(out, v); }, value);
     } else if constexpr (is == kind::product)
-        with_parts(value, [&](auto const&... part) { (codecs::write(out, part), ...); });
+        codecs::with_parts(value, [&](auto const&... part) { (codecs::write(out, part), ...); });
     else if constexpr (is == kind::duration)
-        write_scalar<encoded_count<typename T::rep>>(out, value.count());
+        codecs::write_scalar<encoded_count<typename T::rep>>(out, value.count());
     else if constexpr (is == kind::time_point) codecs::write(out, value.time_since_epoch());
     else if constexpr (is == kind::since) codecs::write_since(out, value);
     else if constexpr (is == kind::hook) value.encode(out);
@@ -311,19 +312,19 @@ void read(reader& in, T& value) {
     constexpr kind is = shape<T>::is;
     if constexpr (is == kind::boolean) value = read_flag(in);
     else if constexpr (is == kind::integer || is == kind::floating) value = read_scalar<T>(in);
-    else if constexpr (is == kind::enumeration) read_enum(in, value);
+    else if constexpr (is == kind::enumeration) codecs::read_enum(in, value);
     else if constexpr (is == kind::string) value.assign(in.text());
-    else if constexpr (is == kind::sequence) read_sequence(in, value);
-    else if constexpr (is == kind::map || is == kind::set) read_ordered(in, value);
+    else if constexpr (is == kind::sequence) codecs::read_sequence(in, value);
+    else if constexpr (is == kind::map || is == kind::set) codecs::read_ordered(in, value);
     else if constexpr (is == kind::array)
         for (auto& element : value) codecs::read(in, element);
     else if constexpr (is == kind::optional) {
         if (read_flag(in)) codecs::read(in, value.emplace());
         else value.reset();
-    } else if constexpr (is == kind::variant) read_alternative(in, in.u8(), value);
+    } else if constexpr (is == kind::variant) codecs::read_alternative(in, in.u8(), value);
     else if constexpr (std::same_as<T, user>) read_user(in, value);
     else if constexpr (is == kind::product)
-        with_parts(value, [&](auto&... part) { (codecs::read(in, part), ...); });
+        codecs::with_parts(value, [&](auto&... part) { (codecs::read(in, part), ...); });
     else if constexpr (is == kind::duration) value = read_duration<T>(in);
     else if constexpr (is == kind::time_point) value = T{read_duration<typename T::duration>(in)};
     else if constexpr (is == kind::since) codecs::read_since(in, value);

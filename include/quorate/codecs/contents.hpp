@@ -18,6 +18,7 @@ struct contents {
     bool has_hook = false;
     bool has_deferral = false;  ///< a `cow_map` that can be saved in the background
     bool has_field_of_0_3 = false;
+    bool has_added_field = false;  ///< which is not encoded
 
     /// False if the type has the same encoding in every release.
     constexpr bool may_grow() const { return 1 < newest_field || has_hook || has_field_of_0_3; }
@@ -29,6 +30,7 @@ struct contents {
         has_hook = has_hook || part.has_hook;
         has_deferral = has_deferral || part.has_deferral;
         has_field_of_0_3 = has_field_of_0_3 || part.has_field_of_0_3;
+        has_added_field = has_added_field || part.has_added_field;
     }
 };
 
@@ -38,7 +40,8 @@ inline constexpr contents contents_of{};
 template <class T, class... Part>
 inline constexpr contents contents_of<T, type_list<Part...>> = [] {
     constexpr kind is = shape<T>::is;
-    if (is_added_field<T>) return contents{.has_field_of_0_3 = !is_unencoded<T>};
+    if (is_added_field<T>)
+        return contents{.has_field_of_0_3 = !is_unencoded<T>, .has_added_field = true};
     contents all{is == kind::since ? shape<T>::extent : 1, std::same_as<T, user> ? 1U : 0U,
                  is == kind::release, is == kind::hook, deferral<T>::is_possible};
     (all.add(contents_of<Part>, is == kind::variant), ...);

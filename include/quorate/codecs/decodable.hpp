@@ -41,8 +41,8 @@ constexpr bool always_decodes() {
         return false;
     else if constexpr (shape<T>::is == kind::enumeration) return !checked_enum<T>;
     else if constexpr (ordered_container<T>)
-        return plainly_ordered<T> && all_always_decode(parts{});
-    else return all_always_decode(parts{});
+        return plainly_ordered<T> && codecs::all_always_decode(parts{});
+    else return codecs::all_always_decode(parts{});
 }
 
 /// Only decoding tells whether a hook accepts its bytes. The library's own hooks specialize this.
@@ -93,12 +93,12 @@ bool surely_decodes([[maybe_unused]] T const& value) {
         return !value || codecs::surely_decodes(*value);
     } else if constexpr (is == kind::variant) {
         if (value.valueless_by_exception()) return false;
-        if constexpr (all_always_decode(typename shape<T>::parts{})) return true;
+        if constexpr (codecs::all_always_decode(typename shape<T>::parts{})) return true;
         else return std::visit([](auto const& v) { return codecs::surely_decodes(v); }, value);
     } else if constexpr (is == kind::product) {
         bool all = true;
-        with_parts(value,
-                   [&](auto const&... part) { all = (codecs::surely_decodes(part) && ...); });
+        codecs::with_parts(
+            value, [&](auto const&... part) { all = (codecs::surely_decodes(part) && ...); });
         return all;
     } else if constexpr (ordered_container<T>) {
         return codecs::entries_surely_decode(value);

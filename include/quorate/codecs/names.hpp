@@ -31,7 +31,8 @@ consteval auto signature_with_field() {
     std::string_view const signature{__FUNCSIG__};
     return signature.substr(0, signature.rfind(">(void)"));
 #else
-    std::string_view const signature{__PRETTY_FUNCTION__};
+    std::string_view signature{__PRETTY_FUNCTION__};
+    if (signature.ends_with(">()")) signature.remove_suffix(3);  // g++ -fno-pretty-templates
     return signature.substr(0, signature.find_last_not_of(")}]") + 1);
 #endif
 }
@@ -116,6 +117,19 @@ consteval std::string_view find_enumerator_name() {
     bool const is_number = !name.empty() && '0' <= name.front() && name.front() <= '9';
     return is_number || signature[signature.size() - name.size() - 1] == ')' ? "" : name;
 }
+
+// Without names, a start would not notice that fields or enumerators were swapped.
+struct name_probe {
+    enum class values : int { first_value = 1 };
+    int first_field;
+};
+static_assert(find_type_name<name_probe>() == "name_probe" &&
+                  find_field_name<name_probe, 0>() == "first_field" &&
+                  find_enumerator_name<name_probe::values, name_probe::values{1}>() ==
+                      "first_value",
+              "quorate codec: this compiler does not show the names of types and fields in the "
+              "signature of a function; remove the flag that changes __PRETTY_FUNCTION__, or use "
+              "g++ or clang");
 
 /// A copy of a name, so that the whole signature does not become part of the program.
 template <std::size_t Size>

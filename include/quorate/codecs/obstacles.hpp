@@ -67,8 +67,9 @@ constexpr obstacle misplaced_since(type_list<First, Rest...> /*parts*/) {
     else return obstacle::none;
 }
 template <class T>
-concept has_misplaced_since = (1 < contents_of<T>.newest_field) &&
-                              (misplaced_since<T>(typename shape<T>::parts{}) != obstacle::none);
+concept has_misplaced_since =
+    (1 < contents_of<T>.newest_field) &&
+    (codecs::misplaced_since<T>(typename shape<T>::parts{}) != obstacle::none);
 
 template <class T, class... Path>
 constexpr obstacle obstacle_to();
@@ -111,9 +112,10 @@ constexpr obstacle obstacle_to() {
     else if constexpr (half_hooked<T>) return obstacle::half_hook;
     else if constexpr (s::is == kind::none) return why_unsupported<T>();
     else if constexpr (!std::default_initializable<T>) return obstacle::no_default;
-    else if constexpr (first_obstacle<T, Path...>(typename s::parts{}) != obstacle::none)
-        return first_obstacle<T, Path...>(typename s::parts{});
-    else if constexpr (has_misplaced_since<T>) return misplaced_since<T>(typename s::parts{});
+    else if constexpr (codecs::first_obstacle<T, Path...>(typename s::parts{}) != obstacle::none)
+        return codecs::first_obstacle<T, Path...>(typename s::parts{});
+    else if constexpr (has_misplaced_since<T>)
+        return codecs::misplaced_since<T>(typename s::parts{});
     else if constexpr (s::is == kind::sequence || s::is == kind::set)
         return []<class P>(type_list<P>) {
             return shape<P>::is != kind::hook && least_size<P>() == 0 ? obstacle::empty_element

@@ -78,8 +78,8 @@ constexpr bool is_ambiguous(std::string_view name, type_list<T...> /*alternative
 /// differently, that counts as a renaming.
 template <class Variant, class T>
 constexpr std::string_view distinct_name() {
-    return alternative_name<T, is_ambiguous(alternative_name<T>(),
-                                            typename shape<Variant>::parts{})>();
+    return alternative_name<T, codecs::is_ambiguous(alternative_name<T>(),
+                                                    typename shape<Variant>::parts{})>();
 }
 
 /// Fingerprints call all integers of one byte "byte", because the sign of `char` varies.
@@ -121,7 +121,7 @@ struct outline_of {
             constexpr bool is_flag = std::is_same_v<std::underlying_type_t<T>, bool>;
             return enumerators_of<T>(std::make_index_sequence<(is_flag ? 2 : named_enumerators)>{});
         } else {
-            return parts_of<T>(all{}, std::make_index_sequence<all::size>{});
+            return codecs::parts_of<T>(all{}, std::make_index_sequence<all::size>{});
         }
     }();
     static constexpr text_function text = [] {

@@ -582,8 +582,12 @@ public:
         if (auto* l = std::get_if<core::leader>(&s_.office)) on_snapshot_sent(s_, *l, to, at);
     }
 
-    /// Whether this node must not lead if another can: it offers its office, and takes none.
-    void decline_office(bool does) { s_.declines = does; }
+    /// Whether this node must not lead if another can: it offers its office, and takes none. If it
+    /// `serves_nobody`, it offers it again without a pause.
+    void decline_office(bool does, bool serves_nobody = false) {
+        s_.declines = does;
+        s_.serves_nobody = serves_nobody;
+    }
 
     /// Ends a batch of inputs. A leader goes on with a change that is half done, begins a round for
     /// the reads that came, and asks for the loads that the followers' windows allow. Entries take

@@ -60,7 +60,8 @@ void maybe_offer(state<Rules>& s, leader& l, effects& out) {
     bool const is_full = own && l.peers[*own].is_spared;
     bool const declines = s.declines || is_full;
     bool const offers = declines || stalled.disk || stalled.machine;
-    if (s.transfer || !offers || (!is_full && has_backoff(s, s.self))) return;
+    bool const backs_off = !is_full && !s.serves_nobody;
+    if (s.transfer || !offers || (backs_off && has_backoff(s, s.self))) return;
     if (s.is_falling_back()) return;  // no other node has the order
     bool const disk = stalled.disk && others_store(s, l);
     // Machines that are all slow take turns in being ahead. So it must have all that was due here,
@@ -78,7 +79,7 @@ void maybe_offer(state<Rules>& s, leader& l, effects& out) {
         if (!best || rank(*best) < rank(at)) best = at;
     }
     if (!best) return;
-    if (!is_full) begin_backoff(s, s.self);
+    if (backs_off) begin_backoff(s, s.self);
     hand_over_to(s, l, *best, true, out);
 }
 

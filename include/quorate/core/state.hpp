@@ -271,6 +271,7 @@ struct state {
     log_index applied;               ///< how far the machine of this node has come
     messages::state_report saved;    ///< what the machine has saved last, for the leader
     bool declines = false;           ///< see raft::decline_office()
+    bool serves_nobody = false;      ///< likewise
     bool awaits_skip = false;        ///< see start_state
     bool is_full = false;  ///< of a follower: its disk is full, so its leader may hold entries back
     /// A committed entry at which this node was no member, as a voter said or as it knew as the

@@ -23,8 +23,8 @@
 /// (rule: initial-states-agree). Pure.
 namespace quorate::inline v1::driver {
 
-/// A `state_summary` in 20 bits. A founder keeps it in its store's UUID, from which that of the
-/// cluster follows. So every later member learns it, and no format or message changes.
+/// A `state_summary` in 20 bits. Each node keeps it in its store's UUID. The cluster's UUID follows
+/// from the founder's. So every later member learns it, and no format or message changes.
 struct state_tag {
     std::uint32_t width = 0;  ///< of the number of bytes, in bits
     std::uint32_t sum = 0;
@@ -42,7 +42,11 @@ struct state_tag {
     /// Nothing if the founder has left none, or had another `snapshot_version`.
     static std::optional<state_tag> in_cluster(cluster_id cluster, std::uint32_t version) {
         auto const founder = cluster_of({cluster.high, cluster.low});  // it is its own inverse
-        auto const tag = (founder.high ^ pad({founder.high, founder.low}, version)) & used;
+        return of_store({founder.high, founder.low}, version);
+    }
+    /// The inverse of `in_store`, likewise.
+    static std::optional<state_tag> of_store(incarnation store, std::uint32_t version) {
+        auto const tag = (store.high ^ pad(store, version)) & used;
         if ((tag >> (sum_bits + 6)) != 0) return std::nullopt;
         return state_tag{static_cast<std::uint32_t>(tag >> sum_bits),
                          static_cast<std::uint32_t>(tag % (1U << sum_bits))};
@@ -72,6 +76,9 @@ struct initial_state {
     std::optional<state_summary> summary{};
     /// The version of a state that was not examined, because the program may be using its store.
     std::optional<std::uint32_t> unexamined{};
+    bool is_saved_by_fields = false;  ///< so none of it is a setting of one node
+    bool is_canonical = false;        ///< equal states are saved as equal bytes
+    bool has_asked_for_snapshot = false;
 
     /// Whether the node may join this cluster, which is none if it is not known yet.
     [[gnu::cold]] failure check_joining(cluster_id cluster) const {
@@ -107,6 +114,26 @@ struct initial_state {
                 "yet, start again in empty directories, with import_from (--import-from) set to "
                 "the node that has the data"};
     }
+    /// Whether this state is certainly not the one that the cluster's log was written for.
+    bool differs_from_founders(cluster_id cluster) const {
+        auto const first = founders(cluster);
+        return is_saved_by_fields && first && first != state_tag::imported() && first != own();
+    }
+    /// Whether the log of this store may be applied again from its first entry.
+    [[gnu::cold]] failure check_restart(cluster_id cluster, incarnation store) const {
+        if (auto bad = check_replay(cluster)) return bad;
+        auto const before = summary ? state_tag::of_store(store, summary->version) : std::nullopt;
+        // A node that has been given the founder's state since then is right.
+        bool const has_changed = is_canonical && before && before != state_tag::imported() &&
+                                 before != own() && founders(cluster) != own();
+        if (!has_changed && !differs_from_founders(cluster)) return {};
+        return {errc::store_foreign,
+                "the state machine's initial state has changed, so the log would give other "
+                "results than were acknowledged; start the earlier program, take a snapshot "
+                "(quoratectl snapshot, or async_take_snapshot), and then start this one; if the "
+                "machine's data outlives the process, declare loads_in_place = true, or if its "
+                "save writes equal states differently, compares_states = false"};
+    }
     /// Whether a cluster of this level may begin with this state. `is_named`: by `import_from`.
     [[gnu::cold]] failure check_import(machine_traits const& machine, std::uint32_t level,
                                        bool is_named) const {
@@ -128,7 +155,8 @@ struct initial_state {
     /// What is probably wrong, or null. `is_new`: the node is only now joining or founding it.
     char const* warning(cluster_id cluster, bool is_new) const {
         auto const first = founders(cluster);
-        if (has_data || first == state_tag::imported()) return nullptr;  // it will be replaced
+        if (has_data || first == state_tag::imported() || differs_from_founders(cluster))
+            return nullptr;  // it will be replaced
         if (first ? *first == own() : !is_new || !has_more_than({})) return nullptr;
         return "this node's initial state may differ from that of the other members, and is not "
                "replicated; give all members the same one, or see import_from in "

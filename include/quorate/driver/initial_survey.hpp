@@ -22,8 +22,8 @@ struct survey_options {
     bool is_hosted = false;
 };
 
-/// The UUID for the store of a node that may found a cluster. A log store needs it before it
-/// reports whether it exists.
+/// The UUID for the store of a node that may found or join a cluster. A log store needs it before
+/// it reports whether it exists.
 [[gnu::cold]] inline incarnation tagged_store(incarnation random, hosted_machine& machine,
                                               bool imports, initial_state& out) {
     if (imports) return state_tag::imported().in_store(random, machine.traits().own_version);
@@ -39,6 +39,8 @@ struct survey_options {
                                                    initial_state& out) {
     bool const was_member = log.joined == in_repair;
     auto const& position = machine.position();
+    out.is_saved_by_fields = machine.traits().state != nullptr;
+    out.is_canonical = machine.traits().is_canonical;
     out.may_be_replaced = options.replace_data || was_member;
     out.awaits_import = options.imports && !log.last && !was_member;
     // Even without rows, the database of another log has its sessions and its time.

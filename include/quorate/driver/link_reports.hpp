@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/driver/driver_messages.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/message.hpp>
 #include <quorate/node/status.hpp>
@@ -25,17 +26,9 @@ namespace quorate::inline v1::driver {
 /// Tells a leader which members its followers cannot connect to (rule: one-failure-margin).
 ///
 /// A follower repeats its report while it lacks a link, so a healthy cluster sends none. A report
-/// is a `forward_reply` whose number no write has (rule: old-peers-read-all). Its body is a list of
-/// IDs. Used on the node's strand.
+/// is a `driver_message` whose body is a list of IDs. Used on the node's strand.
 class link_reports {
 public:
-    static constexpr std::uint64_t reply_number = ~std::uint64_t{1};
-
-    static bool is_report(message const& m) {
-        auto const* const reply = std::get_if<messages::forward_reply>(&m.body);
-        return reply && reply->number == reply_number;
-    }
-
     /// Looks for missing links once per `interval` and after each change of the leader, and passes
     /// them to the leader and to the status.
     template <class Raft, class Network, class Board>
@@ -61,10 +54,8 @@ public:
             return;
         writer ids;
         for (node_id const id : missing) ids.u64(id.value);
-        messages::forward_reply const body{reply_number};
-        network.send({{raft.self(), leader, raft.current_term(), raft.start(), body},
-                      {},
-                      shared_bytes::copy_of(ids.view())});
+        network.send(driver::driver_parcel(raft, leader, driver_message::missing_links,
+                                           shared_bytes::copy_of(ids.view())));
     }
 
     /// Keeps a member's report until `expires`, since the report that withdraws it may be lost.

@@ -210,10 +210,10 @@ public:
     }
 
     /// This node has become unfit to lead, as with an expired certificate, or fit again (Z111).
-    void decline_office(bool does) {
+    void decline_office(bool does, bool serves_nobody) {
         if constexpr (rests)
             if (works() && does != raft_->state().declines) wake();
-        raft_->decline_office(does);
+        raft_->decline_office(does, serves_nobody);
     }
     void wake()
         requires rests

@@ -18,6 +18,7 @@
 #include <quorate/driver/context_link.hpp>
 #include <quorate/driver/deferred_turn.hpp>
 #include <quorate/driver/disk_scheduler.hpp>
+#include <quorate/driver/driver_messages.hpp>
 #include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/log_space.hpp>
@@ -25,6 +26,7 @@
 #include <quorate/driver/machine_lane.hpp>
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/pump.hpp>
+#include <quorate/driver/quarantine.hpp>
 #include <quorate/driver/rule_keeper.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
 #include <quorate/driver/storage_check.hpp>
@@ -139,6 +141,7 @@ public:
         bool const has_more_to_apply = use_machine(engine);
         advance_drain();
         compare_results();
+        if (!is_routine()) judge_own_replica();
         report_links();
         send();
 
@@ -215,7 +218,8 @@ public:
         upkeep_.request();
         codecs::match(r, [this](auto& request) {
             if constexpr (requires { admin_.on(request, error_code{}); })
-                admin_.on(request, conductor_.runs() ? error_code{} : conductor_.why_not());
+                admin_.on(request,
+                          conductor_.runs() ? this->refusal_of(request) : conductor_.why_not());
             else if constexpr (requires { snapshots_.on(request, error_code{}); })
                 snapshots_.on(request, conductor_.runs() ? error_code{} : conductor_.why_not());
             else if constexpr (requires { conductor_.on(request); }) conductor_.on(request);
@@ -360,8 +364,12 @@ private:
     void on_letter(mail::delivered& d) {
         if (!conductor_.admits(d) || !pump_.works()) return;
         auto& p = d.parcel;
-        if (auto const* reply = std::get_if<messages::heartbeat_reply>(&p.message.body))
+        if (auto const* reply = std::get_if<messages::heartbeat_reply>(&p.message.body)) {
             waiters_.on_heartbeat_reply(p.message.from, *reply, *pump_.raft());
+            repeat_verdict(p.message.from, reply->declines);
+        } else if (!std::holds_alternative<messages::append_reply>(p.message.body)) {
+            repeat_verdict(p.message.from, false);
+        }
         if (!p.entries.empty() && space_.must_compact_first(disk_.store(), *pump_.raft())) return;
         // Each heartbeat reply carries the disk's level. The leader's core ignores session 0.
         if (auto const& m = p.message; space_.must_report_before(m, pump_.raft()->self()))
@@ -369,9 +377,12 @@ private:
         if (std::holds_alternative<messages::append>(p.message.body)) note_readers();
         if (machine_.checker().receive(p, *pump_.raft(), network_)) return;
         if constexpr (!can_rest<Policies>)
-            if (link_reports::is_report(p.message))
+            if (is_driver_message(p.message, driver_message::missing_links))
                 return network_.reported_links().receive(
                     p, pump_.now() + 2 * options_.core.election_timeout, *pump_.raft());
+        if (is_driver_message(p.message, driver_message::verdict)) return on_verdict(p);
+        if (is_driver_message(p.message, driver_message::snapshot_request))
+            return on_snapshot_request(p.message.from);
         if (p.message.is_about_forwarding()) waiters_.on_parcel(std::move(p), *pump_.raft());
         else if (p.message.is_about_chunk()) snapshots_.on_parcel(std::move(p));
         else pump_.on_parcel(p);
@@ -403,8 +414,71 @@ private:
     void decline_if_unfit() {
         if (!is_open() || !pump_.works()) return;
         pump_.decline_office(says_.board().now().certificate.is_expired || space_.is_stuck() ||
-                             says_.is_damaged() || snapshots_.cannot_save());
+                                 says_.is_damaged() || snapshots_.cannot_save() ||
+                                 verdict_.is_quarantined(),
+                             verdict_.is_quarantined());
     }
+    /// A new member's initial state is not the one that the log begins with
+    /// (rule: initial-states-agree). It gets a snapshot once the log is compacted.
+    [[gnu::cold]] void on_snapshot_request(member_id from) {
+        auto const& raft = *pump_.raft();
+        if (!leads() || raft.base().index || !raft.progress_of(from)) return;
+        upkeep_.request();
+        snapshots_.compact_early(compaction_need::forced);
+    }
+
+    // ---- replicas that differ (rule: odd-replicas-serve-nothing)
+
+    bool leads() const { return pump_.raft()->current_role() == role::leader; }
+    replica_evidence evidence() const {
+        return {snapshots_.findings(), machine_.checker().odd_members()};
+    }
+    quarantine_verdict verdict_on(member_id who) const {
+        return evidence().verdict_on(who, pump_.raft()->state().voters);
+    }
+    /// An odd member may have restarted, so the verdict precedes the answer to each of its
+    /// messages. One that declines to lead may be in a quarantine that has ended.
+    void repeat_verdict(member_id to, bool declines) {
+        bool const may_have_ended =
+            declines && (machine_.traits().has_exact_digest || machine_.checker());
+        if (leads() && (may_have_ended || evidence().is_odd(to)))
+            network_.send(driver::driver_parcel(*pump_.raft(), to, driver_message::verdict,
+                                                verdict_on(to).encode()));
+    }
+    [[gnu::cold]] void on_verdict(parcel const& p) {
+        auto verdict = quarantine_verdict::decode(p.body.view());
+        if (!verdict || p.message.from != pump_.raft()->leader()) return;
+        // A leader that has restarted may not know of the results that this node still sees differ.
+        if (verdict_.has_odd_results && evidence().has_odd_results(pump_.raft()->self()))
+            verdict->has_odd_results = true;
+        obey(*verdict);
+    }
+    void judge_own_replica() {
+        if (!is_open() || !pump_.works() || !leads()) return;
+        auto const self = pump_.raft()->self();
+        if (verdict_.is_quarantined() || evidence().is_odd(self)) obey(verdict_on(self));
+    }
+    [[gnu::cold]] void obey(quarantine_verdict const& verdict) {
+        verdict_.update(verdict);
+        bool const is_quarantined = verdict_.is_quarantined();
+        if (is_quarantined == says_.board().now().quarantined.has_value()) return;
+        core::on_demand<std::string> shown;
+        if (is_quarantined) shown.get_or_make(quarantine_text);
+        says_.board().set(&node_status::quarantined, std::move(shown));
+        if (is_quarantined) snapshots_.report_difference(verdict_.compared_at, quarantine_text);
+        else says_.notice("this replica serves clients again");
+        upkeep_.request();
+        decline_if_unfit();
+    }
+    error_code refusal_of(requests::transfer const& r) const {
+        auto const& voters = pump_.raft()->state().voters;
+        auto const at = voters.position_of(r.to);
+        if (!leads() || !at || !verdict_on(voters.members()[*at]).is_quarantined()) return {};
+        return as_error_code(errc::transfer_failed,
+                             "that replica differs from the others, and must not lead; "
+                             "choose another one");
+    }
+    static error_code refusal_of(auto const& /*request*/) { return {}; }
 
     // ---- the steps of a batch
 
@@ -783,6 +857,7 @@ private:
     status_waiters status_waiters_;
     disk_scheduler tasks_;
     deferred_turn deferred_;
+    quarantine_verdict verdict_;
     upkeep_schedule upkeep_;
 };
 

@@ -8,6 +8,7 @@
 #include <memory>
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/core/on_demand.hpp>
+#include <quorate/driver/driver_messages.hpp>
 #include <quorate/driver/machine/result_exchange.hpp>
 #include <quorate/driver/machine/turn_results.hpp>
 #include <quorate/message.hpp>
@@ -17,6 +18,7 @@
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
+#include <span>
 #include <string>
 #include <utility>
 #include <variant>
@@ -25,11 +27,6 @@
 #include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::driver {
-
-/// A `forward_reply` with this number carries a message of a `result_exchange`. No write has that
-/// number, so every release ignores such a reply, and every transport already carries it
-/// (rule: old-peers-read-all).
-inline constexpr std::uint64_t result_exchange_number = ~std::uint64_t{0};
 
 /// Connects a `result_exchange` to the network, the observer and the status. Does nothing if the
 /// machine's results are not compared. Used on the node's strand.
@@ -47,8 +44,7 @@ public:
     /// False if the parcel is about something else.
     template <class Raft, class Network>
     bool receive(parcel const& p, Raft const& raft, Network& network) {
-        auto const* const reply = std::get_if<messages::forward_reply>(&p.message.body);
-        if (!call_ || !reply || reply->number != result_exchange_number) return false;
+        if (!call_ || !is_driver_message(p.message, driver_message::results)) return false;
         link<Raft, Network> to{raft, network};
         call_->receive(exchange_.get(), p.message.from, p.message.start, p.body.view(),
                        to.sender());
@@ -68,8 +64,14 @@ public:
             call_->set_members(exchange_.get(), raft.self(), raft.state().voters.members());
         }
         link<Raft, Network> to{raft, network};
-        if (auto const* const report = call_->poll(exchange_.get(), now, to.sender()))
+        if (auto const* const report = call_->poll(exchange_.get(), now, to.sender())) {
+            report_ = report;
             announce(*report, announcer);
+        }
+    }
+    /// The members whose results are outvoted. Valid until the next `poll`.
+    std::span<node_id const> odd_members() const {
+        return report_ ? report_->odd : std::span<node_id const>{};
     }
     /// Call it before the network closes.
     template <class Raft, class Network>
@@ -88,10 +90,8 @@ private:
         static void send(void* context, member_id to, bytes_view bytes) {
             auto& [raft, network] = *static_cast<link*>(context);
             if (!network.reaches(to)) return;
-            messages::forward_reply const body{result_exchange_number};
-            network.send({{raft.self(), to, raft.current_term(), raft.start(), body},
-                          {},
-                          shared_bytes::copy_of(bytes)});
+            network.send(driver::driver_parcel(raft, to, driver_message::results,
+                                               shared_bytes::copy_of(bytes)));
         }
     };
 
@@ -107,7 +107,8 @@ private:
 
     result_functions const* call_;
     std::unique_ptr<void, void (*)(void*)> exchange_;
-    log_id members_of_;  ///< the configuration whose members the exchange has
+    result_report const* report_ = nullptr;  ///< belongs to the exchange
+    log_id members_of_;                      ///< the configuration whose members the exchange has
 };
 
 /// Takes the place of `result_checker` on a host, which refuses machines that load in place.
@@ -119,6 +120,7 @@ struct no_result_checker {
     static bool receive(auto&... /*arguments*/) { return false; }
     static instant deadline(instant /*now*/) { return instant::max(); }
     static void poll(instant /*now*/, auto&... /*arguments*/) {}
+    static std::span<node_id const> odd_members() { return {}; }
     static void send_newest(auto&... /*arguments*/) {}
 };
 

@@ -26,8 +26,9 @@ void count_trouble(host_status& all, group_id group, trouble what, Text text) {
     if (all.troubles.size() > host_status::troubles_max) all.troubles.pop_back();
 }
 
-/// Precondition: the replica is damaged, or its group is pending.
+/// Precondition: the replica is damaged or in quarantine, or its group is pending.
 inline std::string defect_of(node_status const& s) {
+    if (s.quarantined) return *s.quarantined;
     return s.damage ? "its storage is damaged: " + *s.damage : *s.pending;
 }
 
@@ -64,7 +65,8 @@ void diagnose(replica_status const& r, std::span<link_status const> links, Add a
                                "', or advertise the old address"});
     };
     if (s.leader) {
-        if (s.damage || s.pending) return add(trouble::degraded, [&] { return defect_of(s); });
+        if (s.damage || s.pending || s.quarantined)
+            return add(trouble::degraded, [&] { return defect_of(s); });
         if (!lacking && old_address) return add(trouble::degraded, has_moved);
         if (!lacking && is_lagging(s))
             return add(trouble::lagging, [&]() -> std::string {

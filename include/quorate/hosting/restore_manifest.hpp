@@ -29,7 +29,7 @@ struct restore_manifest {
 template <class Files>
 failure write_manifest(Files files, std::string const& directory, restore_manifest const& m) {
     writer out;
-    out.bytes(encode_value(m));
+    out.bytes(quorate::encode_value(m));
     out.u32(codecs::crc32c(0, out.view()));
     bytes_view const parts[] = {out.view()};
     typename Files::file file;
@@ -59,7 +59,7 @@ failure read_manifest(Files files, std::string const& directory,
     if (bad) return bad;
     bytes_view const bytes{buffer.data(), got};
     if (4 < got && reader{bytes.last(4)}.u32() == codecs::crc32c(0, bytes.first(got - 4)))
-        out = decode_value<restore_manifest>(bytes.first(got - 4));
+        out = quorate::decode_value<restore_manifest>(bytes.first(got - 4));
     if (out) return {};
     return {errc::store_corrupt,
             path + ": the file is damaged; copy it from another restored host, or remove it"};

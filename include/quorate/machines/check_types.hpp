@@ -53,12 +53,13 @@ consteval bool check_command_type() {
                   "state_machine: the command shown here contains quorate::release<N> or "
                   "quorate::with_time; a marker must be an alternative of command itself, which "
                   "must be a std::variant");
-    static_assert(has.users == 0 || (std::is_aggregate_v<Command> &&
-                                     codecs::shape<Command>::is == codecs::kind::product &&
-                                     !std::same_as<Command, user> &&
-                                     !has_nested_user(typename codecs::shape<Command>::parts{})),
-                  "state_machine: the command shown here has a nested quorate::user, which clients "
-                  "could forge; make it a direct field of the command's struct");
+    static_assert(
+        has.users == 0 ||
+            (std::is_aggregate_v<Command> && codecs::shape<Command>::is == codecs::kind::product &&
+             !std::same_as<Command, user> &&
+             !machines::has_nested_user(typename codecs::shape<Command>::parts{})),
+        "state_machine: the command shown here has a nested quorate::user, which clients "
+        "could forge; make it a direct field of the command's struct");
     if constexpr (has_own_result<M, Command>) {
         static_assert(!has_result<M> || 1 < Release,
                       "state_machine: the apply of the command shown here must return the member "

@@ -78,8 +78,8 @@ constexpr std::uint32_t level_of_release(codecs::type_list<C...> /*commands*/, u
 template <class Command>
 constexpr std::uint8_t release_at(std::uint32_t level) {
     auto release = newest_release<Command>;
-    while (1 < release &&
-           (level & levels::alternatives) < level_of_release(alternatives_of<Command>{}, release))
+    while (1 < release && (level & levels::alternatives) <
+                              machines::level_of_release(alternatives_of<Command>{}, release))
         --release;
     return release;
 }

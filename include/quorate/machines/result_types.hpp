@@ -51,7 +51,8 @@ constexpr bool applies_all(codecs::type_list<Command...> /*commands*/) {
     return ((reserved<Command> || applies<M, Command>)&&...);
 }
 template <class M>
-concept applies_each = !applies_whole<M> && applies_all<M>(alternatives_of<typename M::command>{});
+concept applies_each =
+    !applies_whole<M> && machines::applies_all<M>(alternatives_of<typename M::command>{});
 
 template <class M, class Command>
 decltype(auto) call_apply(M& m, Command&& command, [[maybe_unused]] context const& at) {

@@ -177,7 +177,7 @@ public:
         if (digest_ != 0 || !o || !o->what) return digest_;
         // Nobody has decoded this.
         if constexpr (names_user<Command>)
-            if (Command copy{}; decode_value(encode_value(*o->what), copy))
+            if (Command copy{}; quorate::decode_value(quorate::encode_value(*o->what), copy))
                 if (auto const digest = digest_without_users(copy)) return digest;
         return digest_of(*o->what);
     }
@@ -293,7 +293,7 @@ private:
     }
     static std::uint64_t digest_of(Command const& c) {
         codecs::encoding_buffer buffer;
-        encode_value(buffer.out, c);
+        quorate::encode_value(buffer.out, c);
         reader in{buffer.out.view().subspan(1)};
         auto const number = is_variant ? in.u8() : std::uint8_t{0};
         return digest_of(number, in.rest());

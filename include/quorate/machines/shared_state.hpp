@@ -23,7 +23,7 @@ concept pointer_free =
     };
 
 /// A machine that probably keeps its state elsewhere: it has no fields, or pointers that it cannot
-/// own. This only adds a warning and withholds a call. Any other machine may share its state too.
+/// own. Any other machine may share its state too.
 template <class M>
 concept may_share_state = !saves_fields<M> && !renewal<M>::has_fresh &&
                           (std::is_empty_v<M> || (renewal<M>::is_copied && !pointer_free<M>));

@@ -29,7 +29,8 @@ namespace until {
 /// that an earlier leader has done, and that is not applied here yet, would be done again
 /// (rule: office-begins-with-all-applied). It does not hold while the cluster is pending.
 inline constexpr condition in_office{[](node_status const& s, std::uint64_t) {
-                                         return s.is_leader() && s.office_began && !s.pending;
+                                         return s.is_leader() && s.office_began && !s.pending &&
+                                                !s.quarantined;
                                      },
                                      0, false};
 /// The office is over, as soon as this node knows it: it need not know who leads next.

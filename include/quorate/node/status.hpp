@@ -152,6 +152,9 @@ struct node_status {
     /// Set while the cluster rejects clients with voters_pending: what it waits for, and how to
     /// accept less. Use it like a `std::optional`.
     core::on_demand<std::string> pending{};
+    /// Set while this replica rejects clients with not_leader, because its state or results differ
+    /// from those on which other replicas agree (doc/repair.md). Use it like a `std::optional`.
+    core::on_demand<std::string> quarantined{};
 
     bool is_leader() const { return state == run_state::running && role == quorate::role::leader; }
 };

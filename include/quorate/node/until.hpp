@@ -30,10 +30,12 @@ namespace until {
 /// This node knows who leads. Another node may know it later, so wait at the one that you ask.
 inline constexpr condition leader_known{
     [](node_status const& s, std::uint64_t) { return static_cast<bool>(s.leader); }, 0, false};
-/// This node knows who leads, and its cluster is not pending: writes and reads can begin here.
-inline constexpr condition serving{
-    [](node_status const& s, std::uint64_t) { return s.leader && s.configured_at && !s.pending; },
-    0, false};
+/// This node knows who leads, and is neither pending nor in quarantine: calls can begin here.
+inline constexpr condition serving{[](node_status const& s, std::uint64_t) {
+                                       return s.leader && s.configured_at && !s.pending &&
+                                              !s.quarantined;
+                                   },
+                                   0, false};
 /// This node leads.
 inline constexpr condition leading{
     [](node_status const& s, std::uint64_t) { return s.is_leader(); }, 0, false};

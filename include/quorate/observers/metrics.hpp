@@ -240,6 +240,9 @@ inline void put_node(exposition& out, node_status const& now) {
               now.repairs);
     out.gauge("quorate_damaged", "1 if the state machine reports damage to its storage.",
               now.damage.has_value());
+    out.gauge("quorate_quarantined",
+              "1 if the node serves no clients, because it differs from the other replicas.",
+              now.quarantined.has_value());
     out.gauge("quorate_results_differ",
               "1 if the node knows that members have returned different results for a command.",
               now.result_difference.has_value());

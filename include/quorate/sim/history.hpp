@@ -279,7 +279,7 @@ private:
     template <class T>
     static bool same(T const& a, T const& b) {
         if constexpr (std::equality_comparable<T>) return a == b;
-        else return encode_value(a) == encode_value(b);
+        else return quorate::encode_value(a) == quorate::encode_value(b);
     }
     void check_place(std::uint64_t number, operation const& o, result const& r) {
         auto const place = r.at.count;

@@ -255,8 +255,8 @@ struct access<sim::ledger<Machine>> {
 
     static constexpr bool marks_commands() { return access<plain>::marks_commands(); }
     static void write_stamp(writer& out, cluster_time now) {
-        encode_value(out, typename ledger::command{sim::number_of_time_stamp(now),
-                                                   testing::time_stamp<plain>(now)});
+        quorate::encode_value(out, typename ledger::command{sim::number_of_time_stamp(now),
+                                                            testing::time_stamp<plain>(now)});
     }
     static std::optional<cluster_time> read_stamp(bytes_view command) {
         return sim::time_in(sim::command_number(command));

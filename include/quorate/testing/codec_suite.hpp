@@ -53,12 +53,12 @@ public:
         : scope_{scope}, meter_{std::move(meter)}, random_{scope.seed} {}
 
     void value(T const& v) {
-        auto const whole = encode_value(v);
-        expect(encode_value(v) == whole, "encode: equal values must give equal bytes");
+        auto const whole = quorate::encode_value(v);
+        expect(quorate::encode_value(v) == whole, "encode: equal values must give equal bytes");
         auto const back = decode(whole);
         expect(back.has_value(), "decode: must accept and consume all that encode wrote");
         if (!back) return;
-        expect(encode_value(*back) == whole,
+        expect(quorate::encode_value(*back) == whole,
                "round trip: the decoded value must encode to the same bytes");
         // std::variant and its like claim to have == even if what they hold has none.
         if constexpr (std::equality_comparable<T> &&
@@ -84,7 +84,8 @@ private:
         auto input = whole;
         auto const v = decode(input);
         std::ranges::fill(input, std::byte{0xEE});
-        expect(v && encode_value(*v) == whole, "decode: the value must not point into its input");
+        expect(v && quorate::encode_value(*v) == whole,
+               "decode: the value must not point into its input");
     }
     /// In a snapshot, a value lies between others, and arrives in pieces.
     void embedded(T const& v, std::vector<std::byte> const& whole) {
@@ -94,7 +95,8 @@ private:
             T first{};
             T second{};
             in(first, second);
-            return in.done() && encode_value(first) == whole && encode_value(second) == whole;
+            return in.done() && quorate::encode_value(first) == whole &&
+                   quorate::encode_value(second) == whole;
         };
         if (!reads_both(reader{out.view()}))
             return expect(false,
@@ -146,14 +148,14 @@ private:
     void total(std::vector<std::byte> const& bytes) {
         auto const v = decode(bytes);
         if (!v) return;
-        auto const again = encode_value(*v);
+        auto const again = quorate::encode_value(*v);
         auto const back = decode(again);
-        expect(back && encode_value(*back) == again,
+        expect(back && quorate::encode_value(*back) == again,
                "decode: every value that it returns must survive a round trip");
     }
     std::optional<T> decode(std::vector<std::byte> const& bytes) try {
         auto const before = meter_();
-        auto v = decode_value<T>(bytes);
+        auto v = quorate::decode_value<T>(bytes);
         auto const bound = scope_.allocated_fixed + bytes.size() * scope_.allocated_per_byte;
         expect(meter_() - before <= bound,
                "decode: must not allocate more memory than the input's size justifies");

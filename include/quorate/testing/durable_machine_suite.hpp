@@ -55,7 +55,7 @@ public:
     explicit durable_machine_probe(Place& place) : place_{place} {}
 
     void run(std::vector<command> const& commands) {
-        for (auto const& c : commands) commands_.push_back(encode_value(c));
+        for (auto const& c : commands) commands_.push_back(quorate::encode_value(c));
         second_start(first_start());
         expect_committed(machine(place_.open()), "open: must restore the last committed state");
     }
@@ -145,12 +145,13 @@ private:
     }
     command decode(std::size_t i) const {
         command c{};
-        decode_value(commands_[i], c);
+        quorate::decode_value(commands_[i], c);
         return c;
     }
     void apply(machine& m, command c, [[maybe_unused]] bool as_batch) {
         if constexpr (batching_machine<machine>) {
-            if constexpr (time::is_timed) as_batch = as_batch && !time::read_stamp(encode_value(c));
+            if constexpr (time::is_timed)
+                as_batch = as_batch && !time::read_stamp(quorate::encode_value(c));
             if constexpr (std::is_void_v<result>) {
                 if (as_batch) return m.apply(std::span{&c, 1});
             } else if (as_batch) {
@@ -168,7 +169,8 @@ private:
         for (std::size_t i = 0; i < commands_.size(); ++i)
             if constexpr (std::is_void_v<result>) apply(m, decode(i), false);
             else
-                encode_value(out, static_cast<result>(machines::apply(m, decode(i), next_place())));
+                quorate::encode_value(
+                    out, static_cast<result>(machines::apply(m, decode(i), next_place())));
         applied_ = first;
         return {bytes{out.view().begin(), out.view().end()}, is_in_place ? state{} : save(m)};
     }
@@ -298,7 +300,7 @@ private:
     }
     /// Overwrites a session record with a new value, and returns that value.
     bytes put_record([[maybe_unused]] machine& m) {
-        auto value = encode_value(++records_written_);
+        auto value = quorate::encode_value(++records_written_);
         if constexpr (has_records) m.put_session_record(0U, value);
         return value;
     }

@@ -67,7 +67,7 @@ public:
     state_machine_probe(Make& make, std::vector<command> const& commands,
                         state_machine_scope const& scope)
         : make_{make}, scope_{scope}, random_{scope.seed} {
-        for (auto const& c : commands) commands_.push_back(encode_value(c));
+        for (auto const& c : commands) commands_.push_back(quorate::encode_value(c));
         if constexpr (time::is_timed) add_stamps();
     }
 
@@ -296,10 +296,10 @@ private:
         times_.push_back(time::status(m));
         for (bool const fires : {false, true})
             for (std::size_t i = 0; i < samples.size(); ++i) {
-                if (i % 3 == 0) add(encode_value(testing::sample_stamp(m, fires)));
+                if (i % 3 == 0) add(quorate::encode_value(testing::sample_stamp(m, fires)));
                 add(samples[i]);
             }
-        add(encode_value(testing::sample_stamp(m, true)));
+        add(quorate::encode_value(testing::sample_stamp(m, true)));
         expect_deadline_moves(m);
     }
     void expect_deadline_moves(machine& m) try {
@@ -383,7 +383,8 @@ private:
         auto m = std::optional<machine>{make_()};
         use_level(*m, level);
         for (std::size_t i = 0; i < commands_.size(); ++i)
-            if (auto const c = decode_value<command>(commands_[i]); c && c->index() < level)
+            if (auto const c = quorate::decode_value<command>(commands_[i]);
+                c && c->index() < level)
                 static_cast<void>(apply(*m, i));
         auto const saved = save(*m);
         expect_frozen_state(*m, commands_.size());
@@ -407,7 +408,7 @@ private:
     /// As the log of some cluster may have them, the same for each machine.
     static entry_place place_of(std::size_t i) { return {{1, 1}, {{1 + i / 8}, {1 + 2 * i}}}; }
     bytes apply(machine& m, std::size_t i) try {
-        auto c = decode_value<command>(commands_[i]);
+        auto c = quorate::decode_value<command>(commands_[i]);
         if (!c)
             return expect(false,
                           "command: its encoded bytes must decode again; test the type with "
@@ -420,7 +421,7 @@ private:
         } else {
             typename machine::result const r = machines::apply(m, std::move(*c), place_of(i));
             end_turn(m);
-            return encode_value(r);
+            return quorate::encode_value(r);
         }
     } catch (std::exception const& e) {
         if (defers) report_failed_turn(e.what());
@@ -444,14 +445,15 @@ private:
     template <class Result>
     void expect_batched([[maybe_unused]] Result const& given, [[maybe_unused]] std::size_t i) {
         if constexpr (!std::is_void_v<typename machine::result>)
-            expect(encode_value(given) == results_[i],
+            expect(quorate::encode_value(given) == results_[i],
                    "apply of several commands: must return the same results as single calls");
     }
     void apply_batch(machine& m, std::size_t begin, std::size_t end) try {
         using result = typename machine::result;
         boost::container::vector<command> batch;
         for (auto i = begin; i < end; ++i)
-            if (auto c = decode_value<command>(commands_[i])) batch.push_back(std::move(*c));
+            if (auto c = quorate::decode_value<command>(commands_[i]))
+                batch.push_back(std::move(*c));
         std::span const commands{batch.data(), batch.size()};
         if constexpr (defers) {
             apply_deferred(m, commands, begin);

@@ -22,7 +22,7 @@ typename Machine::command time_stamp(cluster_time time) {
     writer out;
     timing::access<Machine>::write_stamp(out, time);
     typename Machine::command stamp{};
-    static_cast<void>(decode_value(out.view(), stamp));
+    static_cast<void>(quorate::decode_value(out.view(), stamp));
     return stamp;
 }
 

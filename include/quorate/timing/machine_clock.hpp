@@ -45,7 +45,7 @@ consteval bool check_timed_machine() {
     static_assert(
         1 < machines::stamp_level<typename M::command>,
         "state_machine: command begins with quorate::with_time; put it after the commands");
-    static_assert(count_stamps(machines::alternatives_of<typename M::command>{}) == 1,
+    static_assert(timing::count_stamps(machines::alternatives_of<typename M::command>{}) == 1,
                   "state_machine: command has quorate::with_time more than once; keep the first");
     static_assert(has_on_deadline<M> || !has_next_deadline<M>,
                   "state_machine: next_deadline needs a public void on_deadline(quorate::context "
@@ -62,13 +62,13 @@ consteval bool check_timed_machine() {
     static_assert((machines::version_of<M>() >> 29U) == 0,
                   "state_machine: with quorate::with_time, snapshot_version must be below 2^29");
     if constexpr (!has_next_deadline<M> && !has_on_deadline<M>)
-        QUORATE_WARN_IF_DECLARED(M, next_deadline,
-                                 "state_machine: next_deadline is ignored; it must be public "
-                                 "std::optional<quorate::cluster_time> next_deadline() const");
+        QUORATE_REFUSE_IF_FUNCTION(M, next_deadline,
+                                   "state_machine: next_deadline is ignored; it must be public "
+                                   "std::optional<quorate::cluster_time> next_deadline() const");
     if constexpr (!uses_time<M>)
-        QUORATE_WARN_IF_DECLARED(M, use_time,
-                                 "state_machine: use_time is ignored; it must be public void "
-                                 "use_time(quorate::cluster_time)");
+        QUORATE_REFUSE_IF_FUNCTION(M, use_time,
+                                   "state_machine: use_time is ignored; it must be public void "
+                                   "use_time(quorate::cluster_time)");
     return true;
 }
 

@@ -48,7 +48,7 @@ struct urgent_name {
     static auto find() -> decltype(Finder::find(&M::urgent));
 
     template <class M, machines::guard_fault Fault>
-    static constexpr void warn() {
+    static constexpr void report() {
         if constexpr (Fault == machines::guard_fault::not_callable)
             QUORATE_WARN_IF_DECLARED(M, urgent,
                                      "state_machine: urgent is ignored; it must be public static "
@@ -91,7 +91,7 @@ class bound_timekeeper {
         if constexpr (!of_machine::marks_commands()) return false;
         BOOST_TRY {
             typename Machine::command decoded{};
-            return decode_value(bytes, decoded) && of_machine::is_urgent(decoded);
+            return quorate::decode_value(bytes, decoded) && of_machine::is_urgent(decoded);
         }
         BOOST_CATCH(...) { return false; }
         BOOST_CATCH_END
@@ -135,7 +135,7 @@ struct access<adapted<M>> {
     static constexpr functions const* table() { return &bound_timekeeper<adapted<M>>::table; }
 
     static constexpr bool marks_commands() {
-        urgent_name::warn<M, urgent::fault_of_partial()>();
+        urgent_name::report<M, urgent::fault_of_partial()>();
         return urgent::covers_any();
     }
     static void write_stamp(writer& out, cluster_time now) {

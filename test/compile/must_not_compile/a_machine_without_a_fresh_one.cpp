@@ -1,4 +1,4 @@
-// error: state_machine: needs a default constructor or M fresh\(\) const
+// error: give it M fresh\(\) const, or pass a factory
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/asio/io_context.hpp>

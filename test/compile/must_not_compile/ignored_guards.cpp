@@ -19,9 +19,9 @@ struct incomplete : base {
     static right needs(add const&);
     static right needs(tick const&);
 };
-// warning: admissible is ignored for some or all commands
+// refused: admissible is ignored for some or all commands
 auto const incomplete_admits = quorate::machines::is_admissible<incomplete>({});
-// warning: needs is ignored for some or all commands
+// refused: needs is ignored for some or all commands
 auto const incomplete_needs = quorate::service::right_for<incomplete>({});
 
 struct hidden : base {
@@ -29,30 +29,30 @@ private:
     static bool admissible(command const&);
     static right needs(command const&);
 };
-// warning: admissible is ignored
+// refused: admissible is ignored
 auto const hidden_admits = quorate::machines::is_admissible<hidden>({});
-// warning: needs is ignored
+// refused: needs is ignored
 auto const hidden_needs = quorate::service::right_for<hidden>({});
 
 struct not_static final : base {
     bool admissible(add const&) const;
     bool admissible(tick const&) const;
 };
-// warning: admissible is ignored
+// refused: admissible is ignored
 auto const not_static_admits = quorate::machines::is_admissible<not_static>({});
 
 struct one_not_static : base {
     static bool admissible(command const&);
     bool admissible(tick const&) const;
 };
-// warning: admissible is ignored
+// refused: admissible is ignored
 auto const one_not_static_admits = quorate::machines::is_admissible<one_not_static>({});
 
 struct other_answer : base {
     static right needs(command const&);
     static bool needs(tick const&);
 };
-// warning: needs is ignored
+// refused: needs is ignored
 auto const other_answer_needs = quorate::service::right_for<other_answer>({});
 
 struct catch_all : base {
@@ -60,9 +60,9 @@ struct catch_all : base {
     static right needs(auto const&) { return right::write; }
     static right needs(tick const&);
 };
-// warning: the template admissible gets the whole command
+// refused: the template admissible gets the whole command
 auto const catch_all_admits = quorate::machines::is_admissible<catch_all>({});
-// warning: the function template needs gets the whole command
+// refused: the function template needs gets the whole command
 auto const catch_all_needs = quorate::service::right_for<catch_all>({});
 
 struct frees_on_object : base {

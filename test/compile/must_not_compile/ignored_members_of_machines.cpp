@@ -18,7 +18,7 @@ struct place : base {
     using base::apply;
     result apply(command, quorate::entry_place&);
 };
-// warning: apply with an entry_place is ignored
+// refused: apply with an entry_place is ignored
 static_assert(quorate::check_state_machine<place>());
 
 struct batch : base {
@@ -32,33 +32,33 @@ struct level : base {
     void use_level();
     void use_level(int, int);
 };
-// warning: use_level is ignored
+// refused: use_level is ignored
 static_assert(quorate::check_state_machine<level>());
 
 struct version_at : base {
     std::uint32_t snapshot_version_at(std::uint32_t) const;
 };
-// warning: snapshot_version_at is ignored
+// refused: snapshot_version_at is ignored
 static_assert(quorate::check_state_machine<version_at>());
 
 struct version : base {
 private:
     static constexpr std::uint32_t snapshot_version = 1;
 };
-// warning: snapshot_version is ignored
+// refused: snapshot_version is ignored
 static_assert(quorate::check_state_machine<version>());
 
 struct first_level : base {
 private:
     static constexpr std::uint32_t level_at_first = 1;
 };
-// warning: level_at_first is ignored
+// refused: level_at_first is ignored
 static_assert(quorate::check_state_machine<first_level>());
 
 struct renewed final : base {
     renewed fresh();
 };
-// warning: fresh is ignored
+// refused: fresh is ignored
 static_assert(quorate::check_state_machine<renewed>());
 
 struct frozen : base {
@@ -72,14 +72,14 @@ struct committing : base {
     void commit(quorate::machine_position const&);
     void commit(quorate::machine_position const&, std::uint64_t);
 };
-// warning: commit and position are ignored
+// refused: commit and position are ignored
 static_assert(quorate::check_state_machine<committing>());
 
 struct positioned : base {
     quorate::machine_position position() const;
     int position(int account) const;
 };
-// warning: commit and position are ignored
+// refused: commit and position are ignored
 static_assert(quorate::check_state_machine<positioned>());
 
 struct counting : base {
@@ -100,9 +100,21 @@ struct never_told : base {
 // warning: payload_bytes needs void commit
 static_assert(quorate::check_state_machine<never_told>());
 
+struct forgets_static : base {
+    bool loads_in_place = true;
+};
+// refused: loads_in_place is ignored
+static_assert(quorate::check_state_machine<forgets_static>());
+
+struct changing_digest : base {
+    std::uint64_t state_digest();
+};
+// refused: state_digest is ignored
+static_assert(quorate::check_state_machine<changing_digest>());
+
 enum class color : std::uint8_t {};
 int is_known(color);
-// warning: is_known is ignored
+// refused: is_known is ignored
 auto const accepted = quorate::codecs::is_accepted(color{});
 
 // These are correct.
@@ -121,6 +133,11 @@ private:
     int position = 0;
 };
 static_assert(quorate::check_state_machine<with_such_fields>());
+struct with_public_fields : base {
+    int position, commit, freeze, admissible, use_level, snapshot_version_at, state_digest;
+};
+static_assert(quorate::check_state_machine<with_public_fields>());
+auto const fields_admit = quorate::machines::is_admissible<with_public_fields>(1);
 struct exporter {
     using command = int;
     int apply(int by) { return value += by; }

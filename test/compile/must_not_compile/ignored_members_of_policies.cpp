@@ -241,9 +241,9 @@ void use(with_such_fields const& q) {
     quorate::membership::rule_text(q);
 }
 void use(wrong_system const& q, quorate::writer& out, quorate::reader& in) {
-    // warning: commits is ignored
+    // refused: commits is ignored
     quorate::commits(q, {});
-    // warning: elects is ignored
+    // refused: elects is ignored
     quorate::elects(q, {});
     // warning: lease is ignored
     quorums::lease_of(q);

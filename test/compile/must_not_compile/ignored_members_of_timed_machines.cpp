@@ -15,25 +15,25 @@ struct base {
     void load(quorate::reader&);
 };
 template <class M>
-using access = quorate::timing::access<quorate::adapted<M>>;
+using timed_access = quorate::timing::access<quorate::adapted<M>>;
 
 struct without_time : base {
     using command = std::variant<add, renew>;
     void on_deadline(quorate::context const&);
 };
-// warning: on_deadline is never called
+// refused: on_deadline is never called
 static_assert(quorate::check_state_machine<without_time>());
 
 struct not_const : base {
     quorate::cluster_time next_deadline();
 };
-// warning: next_deadline is ignored
+// refused: next_deadline is ignored
 static_assert(check_timed_machine<not_const>());
 
 struct other_time : base {
     void use_time(quorate::duration);
 };
-// warning: use_time is ignored
+// refused: use_time is ignored
 static_assert(check_timed_machine<other_time>());
 
 struct hidden : base {
@@ -41,14 +41,14 @@ private:
     static bool urgent(command const&);
 };
 // warning: urgent is ignored; it must be public
-auto const hidden_marks = access<hidden>::marks_commands();
+auto const hidden_marks = timed_access<hidden>::marks_commands();
 
 struct one_not_static : base {
     static bool urgent(renew const&);
     bool urgent(add const&) const;
 };
 // warning: urgent is ignored for some or all commands
-auto const one_not_static_marks = access<one_not_static>::marks_commands();
+auto const one_not_static_marks = timed_access<one_not_static>::marks_commands();
 
 // This is correct.
 struct renewing : base {
@@ -56,5 +56,5 @@ struct renewing : base {
     static bool admissible(add const&);
     static bool admissible(renew const&);
 };
-static_assert(check_timed_machine<renewing>() && access<renewing>::marks_commands());
+static_assert(check_timed_machine<renewing>() && timed_access<renewing>::marks_commands());
 auto const admitted = quorate::machines::is_admissible<renewing>({});

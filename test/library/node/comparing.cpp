@@ -108,7 +108,7 @@ BOOST_AUTO_TEST_CASE(the_odd_one_is_who_differs_from_most) {
     quorate::driver::state_comparison all;
     auto const add = [&](std::uint64_t id, std::uint64_t at, std::uint64_t digest,
                          std::uint32_t version = 1) {
-        return all.add({id}, {{at}, version, digest});
+        return all.add({{id}, {1, 1}}, {{at}, version, digest});
     };
     BOOST_TEST(add(1, 10, 5) == "");
     BOOST_TEST(add(2, 10, 6, 2) == "");  // another form of the state

@@ -178,19 +178,30 @@ BOOST_AUTO_TEST_CASE(a_leader_that_stops_after_its_error_is_found_and_learns_of_
         BOOST_TEST(c.report_of(id).find(expected) != std::string::npos, c.report_of(id));
 }
 
-BOOST_AUTO_TEST_CASE(the_report_stays_when_the_odd_node_spreads_its_state) {
+// (rule: odd-replicas-serve-nothing)
+BOOST_AUTO_TEST_CASE(a_node_with_outvoted_results_serves_nobody_until_it_is_rebuilt) {
+    for (std::uint64_t const odd : {1U, 2U}) {
+        store_cluster<batching_form> c;
+        c.write_while_full(odd);
+        BOOST_REQUIRE(c.until([&] { return c.leader() != odd && c.all_know_leader(); }));
+        c.pass(2s);
+        for (std::uint64_t id = 1; id <= 3; ++id)
+            BOOST_TEST(c[id].status().quarantined.has_value() == (id == odd));
+        BOOST_TEST(c.write(1) == "ok");
+
+        c.launch(odd);  // it loads its snapshot, and applies the log again
+        c.pass(12s);
+        BOOST_TEST(!c[odd].status().quarantined);
+        BOOST_TEST(c.stores[odd].total == 2);
+    }
+}
+
+BOOST_AUTO_TEST_CASE(results_that_outvote_different_nodes_shut_out_none) {
     store_cluster<durable_form> c;
-    auto const index = c.write_while_full(2);
-    c.leave_out(3, 1);
-    c[c.leader()].async_transfer_leadership({2}, [](error_code) {});
-    BOOST_REQUIRE(c.until([&] { return c.leader() == 2; }));
-    c.launch(3);
-    BOOST_REQUIRE(c.has_caught_up(3));
-    c.pass(2s);
-    BOOST_TEST(c.stores[3].total == c.stores[1].total - 1);
-    for (std::uint64_t id = 1; id <= 3; ++id)
-        BOOST_TEST(c.report_of(id).find("and {2}, first at log index " + index) !=
-                   std::string::npos);
+    c.write_while_full(2);
+    c.write_while_full(3);
+    c.pass(12s);
+    for (std::uint64_t id = 1; id <= 3; ++id) BOOST_TEST(!c[id].status().quarantined);
 }
 
 BOOST_AUTO_TEST_CASE(a_member_that_does_not_compare_is_left_out) {

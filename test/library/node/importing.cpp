@@ -240,11 +240,31 @@ BOOST_AUTO_TEST_CASE(each_node_saves_its_initial_state_once) {
     BOOST_TEST(reloading::saves == 3);
 }
 
-BOOST_AUTO_TEST_CASE(a_small_difference_is_a_warning) {
+// (rule: initial-states-agree)
+BOOST_AUTO_TEST_CASE(a_member_with_another_initial_state_gets_a_snapshot) {
     bank c{{100, 100, 99}};
     c.launch_all();
-    BOOST_TEST(c.has_caught_up(3));
-    BOOST_TEST(c.was_told("initial state may differ"));
+    c.write(7);
+    BOOST_TEST(c.total_at(3) == 10'001);
+    BOOST_TEST(c.was_told("waits for a snapshot"));
+}
+
+BOOST_AUTO_TEST_CASE(an_edited_initial_state_needs_a_snapshot_of_the_earlier_program) {
+    bank c{{100, 100, 100}};
+    c.launch_all();
+    c.write(99);
+    for (std::uint64_t const id : {1U, 3U}) {
+        BOOST_REQUIRE(c.has_caught_up(id));
+        c.rows[id - 1] = 99;
+        c.launch(id);
+        BOOST_TEST(c.stops_with(id, "take a snapshot"));
+        c.rows[id - 1] = 100;
+        c.launch(id);
+    }
+    c.take_snapshots();
+    c.rows = {99, 99, 99};
+    c.launch_all();
+    for (std::uint64_t const id : {1U, 2U, 3U}) BOOST_TEST(c.total_at(id) == 10'001);
 }
 
 BOOST_AUTO_TEST_CASE(the_clusters_of_earlier_releases_refuse_nobody) {

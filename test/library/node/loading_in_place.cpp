@@ -66,6 +66,13 @@ struct pointer {
 
     till* to = nullptr;
 };
+/// Nothing shows where its store is.
+struct without_fields {
+    using command = std::int64_t;
+    static void apply(command /*amount*/) {}
+    static void save(quorate::writer& out) { out(std::int64_t{40}); }
+    static void load(quorate::reader& in) { in.u64(); }
+};
 struct in_place : pointer {
     static constexpr bool loads_in_place = true;
 };
@@ -150,9 +157,8 @@ auto over(tills& stores) {
 
 }  // namespace
 
-BOOST_AUTO_TEST_CASE(a_pointer_that_does_not_load_in_place_gets_a_warning) {
-    tills stores;
-    embedded_cluster<pointer> c{over<pointer>(stores)};
+BOOST_AUTO_TEST_CASE(a_machine_without_fields_gets_a_warning) {
+    embedded_cluster<without_fields> c{[](std::uint64_t) { return without_fields{}; }};
     c.launch(1);
     c.settle();
     BOOST_TEST(c.was_told("loads_in_place"));
@@ -343,13 +349,13 @@ BOOST_AUTO_TEST_CASE(files_carry_sessions_and_time_through_an_interrupted_load) 
 }
 
 BOOST_AUTO_TEST_CASE(a_store_that_was_not_examined_does_not_join_an_import) {
-    tills stores;
-    stores[1].total = stores[3].total = 40;
-    embedded_cluster<pointer> c{over<pointer>(stores)};
-    c.configure = [](auto& o) { o.import_from = {o.id.value == 3 ? 0U : 1U}; };
+    embedded_cluster<without_fields> c{[](std::uint64_t) { return without_fields{}; }};
+    c.configure = [](auto& o) {
+        o.import_from = {o.id.value == 3 ? 0U : 1U};
+        o.replace_data = o.id.value == 2;
+    };
     c.launch_all();
     BOOST_TEST(c.stops_with(3, "the same import_from"));
-    BOOST_TEST(stores[3].loads == 0);
 }
 
 #ifndef _WIN32

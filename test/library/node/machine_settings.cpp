@@ -37,7 +37,6 @@ struct account {
 using plain = account<int>;
 /// Claims to be copyable, but a copy does not compile.
 using pretender = account<std::vector<std::unique_ptr<int>>>;
-using sharing = account<std::shared_ptr<int>>;
 
 struct only_moved {
     only_moved() = default;
@@ -57,8 +56,7 @@ static_assert(!quorate::renewable_machine<without_default> &&
 
 struct runs {
     std::int64_t sum = 0;  ///< after the write of the second run
-    int warnings = 0;
-    error_code error;  ///< of the second start
+    error_code error;      ///< of the second start
 };
 
 /// Runs a node twice on one disk: a write of 1, and a snapshot. `given` returns the constructor's
@@ -66,12 +64,10 @@ struct runs {
 template <class Machine>
 runs run_twice(auto... given) {
     cluster c{1};
-    std::vector<std::string> lines;
     runs out;
     for (int run = 0; run < 2; ++run) {
         auto o = cluster::options(1, c);
         o.nobody_else = true;
-        o.observer.lines = &lines;
         std::optional<quorate::node<Machine, test_policies>> node;
         node.emplace(c.context.get_executor(), o, given()...);
         outcome_of_call<quorate::start_report> started;
@@ -91,38 +87,36 @@ runs run_twice(auto... given) {
         node.reset();
         c.settle();
     }
-    for (auto const& line : lines) out.warnings += line.find("fresh()") != std::string::npos;
     return out;
 }
 
-void expect(runs const& got, std::int64_t sum, int warnings) {
+void expect(runs const& got, std::int64_t sum) {
     BOOST_TEST(!got.error);
     BOOST_TEST(got.sum == sum);
-    BOOST_TEST(got.warnings == warnings);
 }
 
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(a_trivially_copyable_machine_is_renewed_from_a_copy) {
-    expect(run_twice<plain>([] { return plain{.rate = 100}; }), 200, 0);
-    expect(run_twice<sessions<plain>>([] { return sessions{plain{.rate = 100}}; }), 200, 0);
+    expect(run_twice<plain>([] { return plain{.rate = 100}; }), 200);
+    expect(run_twice<sessions<plain>>([] { return sessions{plain{.rate = 100}}; }), 200);
 }
 
 BOOST_AUTO_TEST_CASE(a_machine_with_fresh_is_renewed_by_it) {
     auto const make = [] { return with_fresh{{.rate = 100}}; };
-    expect(run_twice<with_fresh>(make), 200, 0);
-    expect(run_twice<sessions<with_fresh>>([&] { return sessions{make()}; }), 200, 0);
+    expect(run_twice<with_fresh>(make), 200);
+    expect(run_twice<sessions<with_fresh>>([&] { return sessions{make()}; }), 200);
 }
 
 BOOST_AUTO_TEST_CASE(a_factory_makes_every_machine) {
     auto const move_only_factory = [] {
         return [rate = std::make_unique<int>(100)] { return without_default{*rate}; };
     };
-    expect(run_twice<without_default>(move_only_factory), 200, 0);
+    expect(run_twice<without_default>(move_only_factory), 200);
     auto const wrapping_factory = [] { return +[] { return sessions{without_default{100}}; }; };
-    expect(run_twice<sessions<without_default>>(wrapping_factory), 200, 0);
+    expect(run_twice<sessions<without_default>>(wrapping_factory), 200);
     auto const of_a_type_with_defaults = [] { return +[] { return pretender{.rate = 100}; }; };
-    expect(run_twice<pretender>(of_a_type_with_defaults), 200, 0);
+    expect(run_twice<pretender>(of_a_type_with_defaults), 200);
 }
 
 BOOST_AUTO_TEST_CASE(a_factory_that_throws_for_a_snapshot_does_not_end_the_process) {
@@ -132,14 +126,7 @@ BOOST_AUTO_TEST_CASE(a_factory_that_throws_for_a_snapshot_does_not_end_the_proce
             return plain{.rate = 100};
         };
     };
-    expect(run_twice<plain>(factory), 200, 0);  // the whole log is still there to apply
-}
-
-BOOST_AUTO_TEST_CASE(any_other_machine_that_was_passed_in_causes_a_warning_at_each_start) {
-    expect(run_twice<pretender>([] { return pretender{.rate = 100}; }), 101, 2);
-    expect(run_twice<sharing>([] { return sharing{.rate = 100}; }), 101, 2);
-    expect(run_twice<sessions<pretender>>([] { return sessions{pretender{.rate = 100}}; }), 101, 2);
-    expect(run_twice<pretender>(), 2, 0);
+    expect(run_twice<plain>(factory), 200);  // the whole log is still there to apply
 }
 
 BOOST_AUTO_TEST_CASE(a_rehearsal_takes_a_factory) {

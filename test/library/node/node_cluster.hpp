@@ -331,8 +331,17 @@ public:
     void make(std::uint64_t id) {
         nodes_[id - 1].emplace(context.get_executor(), options(id, *this));
     }
+    /// A machine that cannot be renewed from `m` is default-constructed for snapshots.
     void make(std::uint64_t id, quorate::node_options<Policies> o, Machine m = {}) {
-        nodes_[id - 1].emplace(context.get_executor(), std::move(o), std::move(m));
+        if constexpr (quorate::machines::renewal<Machine>::keeps_settings ||
+                      quorate::in_place_machine<Machine>)
+            nodes_[id - 1].emplace(context.get_executor(), std::move(o), std::move(m));
+        else
+            nodes_[id - 1].emplace(context.get_executor(), std::move(o),
+                                   [first = std::make_unique<Machine>(std::move(m))]() mutable {
+                                       auto const given = std::move(first);
+                                       return given ? std::move(*given) : Machine{};
+                                   });
     }
     void destroy(std::uint64_t id) { nodes_[id - 1].reset(); }
     bool has(std::uint64_t id) const { return nodes_[id - 1].has_value(); }

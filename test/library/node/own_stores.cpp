@@ -423,19 +423,34 @@ BOOST_AUTO_TEST_CASE(a_trial_load_with_another_digest_fails_the_save) {
     BOOST_TEST(c.was_told("another state_digest"));
 }
 
-BOOST_AUTO_TEST_CASE(an_edited_digest_only_raises_an_alert_at_a_start) {
+BOOST_AUTO_TEST_CASE(another_digest_fails_a_start_and_erases_nothing) {
     vault_cluster<checked> c;
     c.vaults[1].total = 40;
     c.launch_all();
     BOOST_REQUIRE(c.has_caught_up(3));
     c.launch(3);
     BOOST_REQUIRE(c.has_caught_up(3));
-    BOOST_TEST(c.differences(3) == 0U);
     c.vaults[3].salt = 1;
     c.launch(3);
+    BOOST_TEST(c.stops_with(3, "save or load misses data, or the digest's code has changed"));
+    BOOST_TEST(c.stops_with(3, "raise snapshot_version"));
+    c.vaults[3].salt = 0;
+    c.launch(3);
     BOOST_REQUIRE(c.has_caught_up(3));
-    BOOST_TEST(c.differences(3) == 1U);
     BOOST_TEST(c.vaults[3].total == 40);
+}
+
+// (rule: initial-states-agree)
+BOOST_AUTO_TEST_CASE(a_log_is_not_applied_twice_to_a_store_that_outlives_its_node) {
+    for (std::uint64_t const id : {1U, 3U}) {  // the founder, and a node that has joined
+        vault_cluster<sharing> c;
+        c.launch_all();
+        c.write(100);
+        BOOST_REQUIRE(c.has_caught_up(id));
+        c.launch(id);
+        BOOST_TEST(c.stops_with(id, "loads_in_place = true"));
+        BOOST_TEST(c.vaults[id].total == 100);
+    }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

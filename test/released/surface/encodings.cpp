@@ -3,6 +3,7 @@
 
 // Prints the fingerprint and sample bytes of each supported type that can be part of a command or
 // a state. record.py compiles it with the headers of a release, and CI with those of today.
+#define QUORATE_OMIT_ADDED_FIELDS 1
 #include <quorate/cow_map.hpp>
 #include <quorate/deadlines.hpp>
 #include <quorate/machines/sessions.hpp>

@@ -134,10 +134,30 @@ decltype(auto) ask(Query& query, Machine const& machine, asked_machine const& as
     else return query(machine, asked.now);
 }
 
+/// Whether `T` is a view, pointer, iterator or reference, or a standard container of these. The
+/// fields of a struct are not examined, because most structs cannot be.
+template <class T>
+constexpr bool holds_view() {
+    if constexpr (std::is_void_v<T>) return false;
+    else if constexpr (codecs::view_type<T> || std::input_iterator<T> ||
+                       !std::same_as<std::unwrap_reference_t<T>, std::remove_reference_t<T>>)
+        return true;
+    else if constexpr (std::is_aggregate_v<T>) return false;
+    else if constexpr (codecs::shape<T>::is == codecs::kind::none) return std::ranges::view<T>;
+    else
+        return []<class... Part>(codecs::type_list<Part...>) {
+            return (driver::holds_view<std::remove_cv_t<Part>>() || ...);
+        }(typename codecs::shape<T>::parts{});
+}
+
 template <class Machine, class Query>
 struct read_signature {
     using value = std::decay_t<decltype(driver::ask<Machine>(std::declval<Query&>(),
                                                              std::declval<Machine const&>(), {}))>;
+    static_assert(
+        !driver::holds_view<value>(),
+        "async_read: the query returns a view, pointer or iterator, but the state changes "
+        "before the handler runs; return a type that owns its data, such as std::string");
     static_assert(std::is_void_v<value> || std::default_initializable<value>,
                   "async_read: the query's result must be default-initializable, because a failed "
                   "read passes a default value");
@@ -224,7 +244,7 @@ struct result_map {
                     return driver::with_code(why, Result{});
             // The write was applied elsewhere, but its result does not decode. So what it gave is
             // not known here.
-            if (!why && !given.value && !decode_value(given.encoded, value))
+            if (!why && !given.value && !quorate::decode_value(given.encoded, value))
                 return driver::with_code(errc::outcome_unknown, Result{});
             return driver::with_code(why, std::move(value));
         }
@@ -270,7 +290,7 @@ struct initiate_propose : initiation<Engine> {
             else return complete(op, errc::command_refused, write_result{});
         }
         codecs::encoding_buffer buffer;
-        encode_value(buffer.out, command);
+        quorate::encode_value(buffer.out, command);
         // (rule: only-decodable-commands)
         if (!codecs::decodes_again(command, buffer.out.view()))
             return complete(op, errc::command_not_decodable, write_result{});
@@ -314,7 +334,7 @@ struct changes_map {
                         : level_at_first<Machine>();
                 out.commands.push_back({{given.era.cluster, e.header.id()}, level, {}});
                 // It was applied, so it can be read.
-                static_cast<void>(decode_value(e.payload, out.commands.back().what));
+                static_cast<void>(quorate::decode_value(e.payload, out.commands.back().what));
             });
         return std::tuple{as_error_code(why), std::move(out)};
     }

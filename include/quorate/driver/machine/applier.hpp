@@ -221,8 +221,8 @@ public:
                                       [&] { t.time->machine = time::status(machine_); });
         if constexpr (durable_machine<Machine>)
             if (!thrown && !t.bad && begun_at_ < taken_)
-                thrown =
-                    commit_machine(machine_, {store_, {taken_term_, taken_}}, t.past.payload_bytes);
+                thrown = driver::commit_machine(machine_, {store_, {taken_term_, taken_}},
+                                                t.past.payload_bytes);
         if (thrown) {
             t.bad = std::move(thrown);
             if constexpr (takes_batches) indices_.clear(), batch_.clear();  // there was one batch
@@ -250,7 +250,7 @@ public:
         if constexpr (may_reset)
             if (fresh_.renew && begins_release(from, to) && machines::omits_set_fields(machine_))
                 reload(from);
-        use_level(machine_, levels::for_machine(to, innermost<Machine>::wrappers));
+        driver::use_level(machine_, levels::for_machine(to, innermost<Machine>::wrappers));
     }
     /// Saves the state at this level, and loads it into a fresh machine, which replaces this one.
     /// Throws if that fails, and the machine must not be used then.
@@ -260,8 +260,9 @@ public:
             machines::saves_canonically<machines::declared_machine<inner>>;
         machines::reload(machine_, is_canonical, [&](reader& in) {
             if (fresh_.renew) fresh_.renew(fresh_.self, machine_);
-            machines::throw_if(load_machine(machine_, in, snapshot_version_at<Machine>(level)));
-            if (in.done()) use_level(machine_, level);
+            machines::throw_if(
+                driver::load_machine(machine_, in, snapshot_version_at<Machine>(level)));
+            if (in.done()) driver::use_level(machine_, level);
         });
     }
 
@@ -275,7 +276,8 @@ public:
                     if constexpr (machines::is_adapted<Machine> && returns)
                         if constexpr (machines::tags_results<machines::declared_machine<Machine>>)
                             if (static_cast<result const*>(given)->is_absent()) return;
-                    if constexpr (returns) encode_value(out, *static_cast<result const*>(given));
+                    if constexpr (returns)
+                        quorate::encode_value(out, *static_cast<result const*>(given));
                 }};
     }
     void forget_results() {
@@ -384,7 +386,7 @@ private:
             }
         }
         if (e.header.kind == entry_kind::command) {
-            if (!decode_value(e.payload, next_)) {
+            if (!quorate::decode_value(e.payload, next_)) {
                 t.bad = {errc::command_not_decodable,
                          codecs::concat({"entry ", e.header.index.value,
                                          " of the log is not a valid command of this state "

@@ -83,11 +83,9 @@ class machine_room {
     using own = machines::unwrapped_type<Machine>;
 
 public:
-    /// If the factory's machines lack the settings of this one, an upgrade does not replace it.
-    machine_room(Machine m, Factory factory, bool loses_settings = false)
+    machine_room(Machine m, Factory factory)
         : factory_(std::move(factory)),
-          at_work_{std::move(m),
-                   {this, loses_settings || is_in_place ? nullptr : &renew_in_place}} {}
+          at_work_{std::move(m), {this, is_in_place ? nullptr : &renew_in_place}} {}
 
     applier<Machine>& at_work() { return at_work_; }
     /// The node has this store. Gives of what the machine has the state, if it keeps that itself.
@@ -154,7 +152,7 @@ public:
     }
     void freeze() { frozen_.take(at_work_.machine()); }
     failure save(writer& out) {
-        auto bad = save_machine(frozen_.of(at_work_.machine()), out);
+        auto bad = driver::save_machine(frozen_.of(at_work_.machine()), out);
         drop_frozen();
         return bad;
     }
@@ -163,7 +161,7 @@ public:
         if (auto f =
                 call_machine([] { return "was constructed for a snapshot"; }, [&] { renew(); }))
             return f;
-        return load_machine(loaded(), in, version);
+        return driver::load_machine(loaded(), in, version);
     }
     /// Loads into a temporary machine. It may run beside all other calls. Fails with
     /// `cancelled` if the factory throws, which says nothing about the snapshot. Unless `digest` is
@@ -173,7 +171,7 @@ public:
         std::unique_ptr<Machine> fresh;
         if (auto f = call_machine([] { return "was constructed"; }, [&] { fresh = make(); }))
             return {errc::cancelled, std::move(f.text)};
-        auto bad = load_machine(*fresh, in, version);
+        auto bad = driver::load_machine(*fresh, in, version);
         if constexpr (machines::has_state_digest<own>)
             if (!bad && digest && in.done())
                 return call_machine([] { return "computed its state_digest"; },
@@ -194,8 +192,8 @@ public:
     failure commit([[maybe_unused]] log_id at, [[maybe_unused]] std::uint64_t payload_bytes,
                    [[maybe_unused]] bool of_loaded) {
         if constexpr (durable_machine<Machine>)
-            return commit_machine(of_loaded ? loaded() : at_work_.machine(), {at_work_.store(), at},
-                                  payload_bytes);
+            return driver::commit_machine(of_loaded ? loaded() : at_work_.machine(),
+                                          {at_work_.store(), at}, payload_bytes);
         return {};
     }
     /// An empty machine stands beside the one at work.
@@ -243,18 +241,23 @@ struct hosts_clock {
 /// machine.
 class hosted_machine {
 public:
-    /// `has_settings`: the user has constructed this machine, so it may differ from a default one.
+    /// For a machine that the program has constructed, and that may differ from a default one.
     template <class Machine>
-    static hosted_machine host(Machine machine, bool has_settings = false) {
+    static hosted_machine host_given(Machine machine) {
+        static_assert(machines::renewal<Machine>::keeps_settings || in_place_machine<Machine>,
+                      "state_machine: a snapshot is loaded into a fresh machine, which would lack "
+                      "the settings of the one that is passed here; give it M fresh() const, or "
+                      "pass a factory");
+        return host(std::move(machine));
+    }
+    template <class Machine>
+    static hosted_machine host(Machine machine) {
         if constexpr (machines::plain_machine<Machine> && in_place_machine<Machine>) {
             return host_with(std::move(machine), no_factory{});
         } else if constexpr (machines::plain_machine<Machine>) {
             renewing_factory<Machine> factory{machine};
-            bool const loses_settings = has_settings && !machines::renewal<Machine>::keeps_settings;
-            auto hosted = host_with(std::move(machine), std::move(factory), loses_settings);
-            hosted.loses_settings_ = loses_settings;
-            return hosted;
-        } else return host(adapted<Machine>{std::move(machine)}, has_settings);
+            return host_with(std::move(machine), std::move(factory));
+        } else return host(adapted<Machine>{std::move(machine)});
     }
     /// Two durable machines must not share their storage, so only the first is from the factory.
     template <class Machine, class Factory>
@@ -300,12 +303,24 @@ public:
                             bool) { return data_presence::none; },
             .state_digest = nullptr};
         call_ = &table;
-        loses_settings_ = false;
     }
 
-    /// Might a snapshot be loaded into a machine with other settings than the initial one?
-    bool loses_settings() const { return loses_settings_; }
     machine_traits const& traits() const { return call_->traits; }
+
+    /// Fails if a `since` field has a default member initializer.
+    [[gnu::cold]] failure check_initializers() const {
+        std::string field;
+        if (auto const find = traits().find_initialized_since)
+            if (auto bad = call_machine([] { return "had its types constructed"; },
+                                        [&] { field = find(); }))
+                return bad;
+        if (field.empty()) return {};
+        return {errc::wrong_policies,
+                "the since<> field " + field +
+                    " has an initializer, but is T{} in older data; remove the initializer, and "
+                    "set the field where you make the value; give a new field the type "
+                    "since<N, std::optional<T>>, and use value_or"};
+    }
 
     /// See applier.
     void run(machine_turn& t, hosts_clock c) { call_->run(room_.get(), t, c); }
@@ -458,7 +473,7 @@ private:
     hosted_machine(void* room, functions const& table)
         : room_{room, table.destroy}, call_{&table}, has_database_{table.traits.is_durable} {}
     template <class Machine, class Factory>
-    static hosted_machine host_with(Machine machine, Factory factory, bool loses_settings = false) {
+    static hosted_machine host_with(Machine machine, Factory factory) {
         using room = machine_room<Machine, Factory>;
         static constexpr functions table{
             .traits = traits_of<Machine>(),
@@ -504,8 +519,7 @@ private:
                 [](void* r, bool of_loaded) {
                     return static_cast<room*>(r)->state_digest(of_loaded);
                 }};
-        return hosted_machine{new room{std::move(machine), std::move(factory), loses_settings},
-                              table};
+        return hosted_machine{new room{std::move(machine), std::move(factory)}, table};
     }
 
     std::unique_ptr<void, void (*)(void*)> room_;
@@ -513,7 +527,6 @@ private:
     machine_position position_;
     std::uint64_t payload_bytes_ = 0;
     std::optional<std::uint32_t> postponed_level_;
-    bool loses_settings_ = false;
     bool has_database_;
 };
 

@@ -12,6 +12,7 @@
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/decodable.hpp>
+#include <quorate/codecs/initializers.hpp>
 #include <quorate/codecs/outline.hpp>
 #include <quorate/codecs/type_text.hpp>
 #include <quorate/command_guards.hpp>
@@ -49,7 +50,7 @@ errc check_forwarded(bytes_view bytes) {
     auto failed = errc::command_not_decodable;
     BOOST_TRY {
         typename Machine::command decoded{};
-        if (!decode_value(bytes, decoded)) return failed;
+        if (!quorate::decode_value(bytes, decoded)) return failed;
         failed = errc::command_refused;
         if constexpr (timing::access<Machine>::is_timed)  // whatever a wrapper admits
             if (timing::access<Machine>::read_stamp(bytes)) return failed;
@@ -62,7 +63,7 @@ errc check_forwarded(bytes_view bytes) {
 template <class Machine>
 bool check_decodes(bytes_view bytes) {
     typename Machine::command decoded{};
-    return decode_value(bytes, decoded);
+    return quorate::decode_value(bytes, decoded);
 }
 
 /// Whether these bytes are a command that the machine marks as freeing space. A check that throws
@@ -72,7 +73,7 @@ bool check_freeing([[maybe_unused]] bytes_view bytes) {
     if constexpr (machines::marks_freeing_commands<Machine>()) {
         BOOST_TRY {
             typename Machine::command decoded{};
-            return decode_value(bytes, decoded) && machines::is_freeing<Machine>(decoded);
+            return quorate::decode_value(bytes, decoded) && machines::is_freeing<Machine>(decoded);
         }
         BOOST_CATCH(...) { return false; }
         BOOST_CATCH_END
@@ -135,6 +136,8 @@ struct machine_traits {
     codecs::outline const* state;
     /// See driver::check_state_version. Null unless there is `state`, or it loads in place.
     failure (*check_state_version)(std::uint32_t version);
+    /// See codecs::find_initialized_since. Null unless its command has a quorate::release.
+    std::string (*find_initialized_since)();
     /// Null unless the machine shares immutable files with its snapshots.
     snapshot_stores::system_range_functions const* linking;
     std::uint32_t own_version;  ///< see `state_summary::version`
@@ -146,6 +149,7 @@ struct machine_traits {
     bool defers;                ///< see `deferring_machine`
     bool has_digest;            ///< `state_digest`
     bool is_canonical;          ///< equal states are saved as equal bytes
+    bool has_exact_digest;      ///< see driver::has_exact_digest
 
     bool is_comparable() const { return has_digest || is_canonical; }
 
@@ -263,7 +267,7 @@ constexpr codecs::outline const* result_outline() {
 }
 template <class Own>
 inline constinit codecs::command_outlines outlines_of{
-    &commands_outline<Own>(machines::alternatives_of<typename Own::command>{}),
+    &driver::commands_outline<Own>(machines::alternatives_of<typename Own::command>{}),
     result_outline<machines::shared_result_of<Own>>()};
 
 /// Null unless the state of this machine, inside its wrappers, is saved automatically.
@@ -314,6 +318,82 @@ constexpr void add_signatures(machine_traits& traits, std::uint32_t wrappers) {
     }
 }
 
+template <class Own, class Command>
+auto own_result_of() {
+    if constexpr (machines::has_own_result<Own, Command>)
+        return std::type_identity<machines::value_of<machines::return_type<Own, Command>>>{};
+    else return std::type_identity<bool>{};
+}
+template <class Own, class Query>
+auto answer_of() {
+    if constexpr (requires(Own const& m, Query const& q) { m.answer(q); })
+        return std::type_identity<machines::value_of<std::decay_t<
+            decltype(std::declval<Own const&>().answer(std::declval<Query const&>()))>>>{};
+    else return std::type_identity<bool>{};
+}
+
+/// Whether a part of `T` has the program's own `encode`.
+template <class T, class Shape = codecs::shape<typename codecs::encoded_as<T>::type>>
+constexpr bool has_own_encoding() {
+    return Shape::is == codecs::kind::hook || []<class... Part>(codecs::type_list<Part...>) {
+        return (has_own_encoding<Part>() || ...);
+    }(typename Shape::parts{});
+}
+
+/// Whether replicas certainly differ if their snapshots' digests do. The program's own `save` or
+/// `encode` may write equal states differently, as in the order of a hash table.
+template <class Machine, class Own>
+constexpr bool has_exact_digest() {
+    if constexpr (machines::has_state_digest<Own> || machines::embeds_machine<Own>) return true;
+    else if constexpr (!loaded_by_library<Machine, Own>) return false;
+    else if constexpr (has_own_encoding<Own>()) return false;
+    else
+        return []<class... Command>(codecs::type_list<Command...>) {
+            // Sessions keep results in the state.
+            return !has_own_encoding<machines::value_of<machines::shared_result_of<Own>>>() &&
+                   !(has_own_encoding<typename decltype(own_result_of<Own, Command>())::type>() ||
+                     ...);
+        }(machines::alternatives_of<typename Own::command>{});
+}
+
+/// Searches the commands, results, queries and answers, and a state that is saved automatically.
+template <class Own, class Result>
+std::string find_initialized_since() {
+    using codecs::type_list;
+    using state = std::conditional_t<has_state_outline<Own>, Own, bool>;
+    auto found = codecs::find_initialized_since(
+        type_list<typename Own::command, machines::value_of<Result>, state>{});
+    auto const search = [&]<class... T>(type_list<T...> types) {
+        if (found.empty()) found = codecs::find_initialized_since(types);
+    };
+    if constexpr (machines::tags_results<Own>)
+        [&]<class... Command>(type_list<Command...>) {
+            search(type_list<typename decltype(own_result_of<Own, Command>())::type...>{});
+        }(machines::alternatives_of<typename Own::command>{});
+    if constexpr (requires { typename Own::query; })
+        [&]<class... Query>(type_list<Query...>) {
+            search(type_list<Query..., typename decltype(answer_of<Own, Query>())::type...>{});
+        }(machines::alternatives_of<typename Own::query>{});
+    return found;
+}
+
+template <class Machine, class Own>
+consteval bool check_store_declarations() {
+    static_assert(
+        in_place_machine<Machine> == in_place_machine<Own> &&
+            (!resuming_machine<Own> || machines::suspends<Machine>)&&(
+                !deferring_machine<Own> || machines::applies_in_two_steps<Machine>),
+        "state_machine: only sessions<> can wrap a machine that loads in place or takes a "
+        "turn_done");
+    static_assert(!machines::should_load_in_place<Own> || std::is_empty_v<Own> ||
+                      machines::embeds_machine<Own>,
+                  "state_machine: it has its own load, and a pointer or a field that may hide one, "
+                  "such as an optional; if its state outlives a run, a restart would apply "
+                  "commands twice, so declare static constexpr bool loads_in_place = true, or "
+                  "false if each copy has a state of its own");
+    return true;
+}
+
 template <class Declared>
 constexpr machine_traits traits_of() {
     using Machine = machines::plain_form<Declared>;
@@ -343,16 +423,13 @@ constexpr machine_traits traits_of() {
     traits.prefers_large_turns =
         durable_machine<Machine> || batching_machine<Machine> || deferring_machine<own>;
     traits.has_markers = machines::has_markers<typename own::command>;
+    if constexpr (machines::has_markers<typename own::command> && !machines::embeds_machine<own>)
+        traits.find_initialized_since = find_initialized_since<own, result>;
     traits.allows_trial_load = allows_trial_load<Machine, own>();
     traits.trial_load_bytes = trial_load_bytes<Machine, own>();
     if constexpr (codable<command>) traits.outlines = &outlines_of<own>;
     traits.state = state_outline<Machine>();
-    static_assert(
-        in_place_machine<Machine> == in_place_machine<own> &&
-            (!resuming_machine<own> || machines::suspends<Machine>)&&(
-                !deferring_machine<own> || machines::applies_in_two_steps<Machine>),
-        "state_machine: only sessions<> can wrap a machine that loads in place or takes a "
-        "turn_done");
+    static_assert(check_store_declarations<Machine, own>());
     traits.own_version = machines::version_of<machines::unwrapped_type<Machine>>();
     traits.loads_in_place = in_place_machine<own>;
     traits.resumes = resuming_machine<own>;
@@ -361,6 +438,7 @@ constexpr machine_traits traits_of() {
     traits.pauses_for_loads = !has_separate_instances<Machine, own>;
     traits.defers = machines::applies_in_two_steps<Machine>;
     traits.has_digest = machines::has_state_digest<machines::unwrapped_type<Machine>>;
+    traits.has_exact_digest = has_exact_digest<Machine, own>();
     traits.is_canonical = machines::saves_canonically<own>;
     if constexpr (has_state_outline<own> || in_place_machine<own>)
         traits.check_state_version = check_state_version<Machine>;

@@ -10,6 +10,7 @@
 #include <map>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/reader.hpp>
+#include <quorate/driver/machine/outvoted.hpp>
 #include <quorate/driver/machine/result_history.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -39,7 +40,7 @@ struct checksum_run {
 };
 
 /// Finds the first entries at which each peer's results differ from this node's, and which nodes
-/// had which result there. It does not decide who is right (rule: states-are-compared).
+/// had which result there. It cannot know who is right (rule: states-are-compared).
 /// `Node` is a parameter so that only a program that compares results instantiates the maps.
 template <class History, class Node = node_id>
 class result_comparison {
@@ -79,6 +80,22 @@ public:
     bool is_complete(std::size_t nodes) const {
         return std::ranges::all_of(listed_,
                                    [&](auto const& row) { return row.second.size() == nodes; });
+    }
+    /// The nodes whose result is outvoted at some entry. Empty unless all other nodes agree at each
+    /// listed entry: results that differ by design outvote one node here, and another one there.
+    std::vector<Node> odd_nodes() const {
+        std::vector<Node> odd;
+        std::vector<Node> agreeing;
+        for (auto const& [at, checksums] : listed_) {
+            auto const prevailing = driver::prevailing_checksum(checksums);
+            for (auto const& [id, checksum] : checksums)
+                if (prevailing) (checksum == *prevailing ? agreeing : odd).push_back(id);
+            if (!prevailing && 2 < checksums.size()) return {};
+        }
+        std::ranges::sort(odd);
+        odd.erase(std::unique(odd.begin(), odd.end()), odd.end());
+        if (std::ranges::find_first_of(odd, agreeing) != odd.end()) return {};
+        return odd;
     }
     /// Empty if no results differ.
     std::string text() const {

@@ -35,8 +35,9 @@ struct result_sender {
 
 /// What a node reports about differing results.
 struct result_report {
-    log_index first;   ///< the first entry whose results differ
-    std::string text;  ///< empty if no difference is known
+    log_index first;             ///< the first entry whose results differ
+    std::string text;            ///< empty if no difference is known
+    std::vector<node_id> odd{};  ///< the nodes that this node has seen outvoted
 };
 
 /// Asks each peer for the checksums of the results that this node has too, and compares them. All
@@ -55,7 +56,10 @@ public:
                    std::ranges::find(members, m) != members.end();
         };
         for (auto const& p : peers_)
-            if (!is_peer(p.who)) comparison_.forget(self_, p.who.id);
+            if (!is_peer(p.who)) {
+                comparison_.forget(self_, p.who.id);
+                std::erase(report_.odd, p.who.id);
+            }
         std::erase_if(peers_, [&](peer const& p) { return !is_peer(p.who); });
         for (auto const m : members)
             if (is_peer(m) && !find(m)) peers_.push_back({m});
@@ -200,7 +204,8 @@ private:
     /// A node that has found nothing shows what a peer has found, because it may have restarted
     /// since, and operators ask only the leader.
     result_report current_report() const {
-        if (comparison_.first()) return {comparison_.first(), comparison_.text()};
+        if (comparison_.first())
+            return {comparison_.first(), comparison_.text(), comparison_.odd_nodes()};
         for (auto const& p : peers_)
             if (!p.report.text.empty()) return p.report;
         return {};
@@ -215,7 +220,7 @@ private:
         may_have_news_ = false;
         is_own_report_ = static_cast<bool>(comparison_.first());
         auto report = current_report();
-        if (report.text == report_.text) return false;
+        if (report.text == report_.text && report.odd == report_.odd) return false;
         report_ = std::move(report);
         reported_at_ = now;
         return true;

@@ -10,6 +10,7 @@
 #include <quorate/message.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/types.hpp>
+#include <span>
 #include <string>
 
 // Hides macros of other libraries from this header.
@@ -28,12 +29,12 @@ public:
     }
     /// Compares this node's newest snapshot, if it has saved one, with those of the other members.
     template <class Announcer>
-    void compare_own(node_id self, Announcer& announcer) {
+    void compare_own(member_id self, Announcer& announcer) {
         if (own_.at) compare(self, own_, announcer);
     }
     /// Compares a member's snapshot with the others at the same entry.
     template <class Announcer>
-    void compare(node_id member, messages::state_report const& state, Announcer& announcer) {
+    void compare(member_id member, messages::state_report const& state, Announcer& announcer) {
         auto const text = states_.get_or_make().add(member, state);
         if (!text.empty()) report(state.at, text, announcer);
     }
@@ -43,6 +44,9 @@ public:
         ++differences_;
         announcer.tell(events::states_differ{at, text});
         announcer.notice(text);
+    }
+    std::span<state_finding const> findings() const {
+        return states_ ? states_->findings() : std::span<state_finding const>{};
     }
     std::uint64_t differences() const { return differences_; }
 

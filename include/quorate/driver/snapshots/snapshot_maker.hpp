@@ -116,11 +116,10 @@ public:
 
     snapshot_id const& made() const { return made_; }
     snapshot_head const& head() const { return head_; }
-    /// What other members compare. Only digests that were computed in one way have one version.
+    /// What other members compare.
     messages::state_report report(machine_traits const& machine) const {
-        if (machine.has_digest) return {made_.at.index, ~head_.version, digest_};
-        return {made_.at.index, head_.version * 31 + head_.chunk_bytes,
-                (std::uint64_t{made_.digest.checksum} << 32U) ^ made_.digest.bytes};
+        return report_of(machine, head_, made_,
+                         machine.has_digest ? std::optional{digest_} : std::nullopt);
     }
     instant since() const { return since_; }
     /// How long the machine's `freeze`, or else its `save`, kept commands waiting.

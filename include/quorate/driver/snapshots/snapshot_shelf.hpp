@@ -106,7 +106,7 @@ public:
                 if (found.is_damaged && machine.traits().linking) return shared_damage(found.note);
                 std::erase_if(usable, is_beyond);
                 if (auto f = verify_next_base(usable, machine, progress, log)) return f;
-                return go_on(own.at.index, state.payload_bytes, usable);
+                return go_on(own.at.index, state.payload_bytes, usable, machine);
             }
             auto const all = store_.list();
             auto const received = std::ranges::find(all, own.at, &snapshot_id::at);
@@ -152,8 +152,10 @@ public:
     kept_snapshots const& restored() const { return start_->restored; }
     /// Was a damaged snapshot found at the start? Another one must take its place.
     bool has_found_damage() const { return start_->has_found_damage; }
-    /// Why the loaded state is not the saved one; empty if it is, or if that is not known.
-    std::string const& difference() const { return start_->difference; }
+    /// What other members compare of the newest snapshot, if there is one.
+    messages::state_report loaded_report() const {
+        return restored().newest.at.index ? start_->loaded_report : messages::state_report{};
+    }
     /// The log can go on if it begins anew behind this, and the node gets the rest from the others
     /// (rule: lost-log-has-no-vote). Nothing if it goes on as it is, or cannot.
     std::optional<log_base> const& anew() const { return start_->anew; }
@@ -197,11 +199,13 @@ public:
         if (log) {
             start_->loaded = from.head().base;
             start_->loaded_payload_bytes = from.head().payload_bytes;
+            start_->loaded_report = report_of(machine.traits(), from.head(), id,
+                                              expected_digest(machine.traits(), from.head()));
         }
         return driver::load(machine, from, progress);
     }
     /// The same, and then compares the digest (rule: loads-match-the-digest). If that differs, it
-    /// sets `difference`, and fails unless this is a start with a snapshot that has been trusted.
+    /// sets `difference`, and fails.
     failure load_and_compare(snapshot_id const& id, hosted_machine& machine,
                              work_progress& progress, std::string& difference,
                              recovered_log const* log = nullptr) {
@@ -213,8 +217,12 @@ public:
             if (auto f = use([&](store_type& s) { return s.pin(id, from); })) return f;
             difference = digest_difference(machine, from.head());
         }
-        if (!difference.empty() && (!log || (is_recorded && history_->is_unchecked(id.at.index))))
-            return {errc::machine_failed, difference + refused_state_advice};
+        if (!difference.empty()) {
+            bool const is_own = log && !(is_recorded && history_->is_unchecked(id.at.index));
+            return {errc::machine_failed,
+                    difference +
+                        (is_own ? refused_start_advice(machine.traits()) : refused_state_advice)};
+        }
         if (is_recorded) history_->after_load(id.at.index);
         return {};
     }
@@ -321,7 +329,7 @@ private:
         log_index held;
         std::uint64_t held_payload_bytes = 0;
         bool has_found_damage = false;
-        std::string difference;
+        messages::state_report loaded_report;
         snapshot_id interrupted;
         snapshot_head interrupted_head;
     };
@@ -365,10 +373,11 @@ private:
             if (is_in_place && history())
                 if (auto f = history_->check_loadable(id.at.index)) return f;
             auto why = is_in_place ? verify(id, progress, true) : failure{};
+            std::string difference;
             if (!why)
                 why = load_and_compare(id, machine, is_in_place ? unstoppable : progress,
-                                       start_->difference, &log);
-            if (why && !start_->difference.empty()) return why;
+                                       difference, &log);
+            if (!difference.empty()) return why;
             if (is_in_place && why.code == errc::machine_failed && usable.empty()) return why;
             if (why.code == errc::wrong_policies) return why;
             if (why && (why.code == errc::store_shortage || progress.must_end)) return why;
@@ -449,13 +458,23 @@ private:
         return {};
     }
     /// The machine has its state already.
-    failure go_on(log_index at, std::uint64_t bytes, std::vector<snapshot_id> const& usable) {
+    failure go_on(log_index at, std::uint64_t bytes, std::vector<snapshot_id> const& usable,
+                  hosted_machine const& machine) {
+        if (!usable.empty() && !machine.syncs()) recall_report(usable.back(), machine);
         start_->held = at;
         start_->held_payload_bytes = bytes;
         if (!usable.empty()) start_->restored.newest = usable.back();
         if (1 < usable.size()) start_->restored.older = usable[usable.size() - 2];
         remove_before(start_->restored);
         return {};
+    }
+    /// For a machine that is not loaded. A snapshot that cannot be read is not compared.
+    [[gnu::cold]] void recall_report(snapshot_id const& id, hosted_machine const& machine) {
+        auto const& traits = machine.traits();
+        typename store_type::source from;
+        if (traits.is_comparable() && !store_.pin(id, from))
+            start_->loaded_report =
+                report_of(traits, from.head(), id, expected_digest(traits, from.head()));
     }
     /// What an old store acknowledged is not known here, so its state is not used
     /// (rule: node-is-its-store).

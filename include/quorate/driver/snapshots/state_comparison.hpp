@@ -8,8 +8,11 @@
 #include <cstdint>
 #include <map>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/driver/machine/outvoted.hpp>
+#include <quorate/driver/quarantine.hpp>
 #include <quorate/message.hpp>
 #include <quorate/types.hpp>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -22,13 +25,22 @@ namespace quorate::inline v1::driver {
 class state_comparison {
 public:
     /// Gives a line if the states differ and that was not told before, or not as well.
-    std::string add(node_id who, messages::state_report const& what) {
+    std::string add(member_id who, messages::state_report const& what) {
         auto* const p = find(what);
         if (!p) return {};
-        p->digests[who] = what.digest;
+        p->digests[who.id] = what.digest;
+        if (auto& known = finding_of(who.id); known.who != who) {
+            known = {who};
+            // The digests of that node at other points are those of a store that was replaced.
+            for (auto& other : points_)
+                if (&other != p) other.digests.erase(who.id);
+        }
+        judge(*p);
         auto text = difference(*p);
         return text == p->told ? std::string{} : p->told = std::move(text);
     }
+    /// The newest conclusion about each member that has reported a state.
+    std::span<state_finding const> findings() const { return findings_; }
 
 private:
     /// Members are behind each other by a few points at most.
@@ -51,6 +63,26 @@ private:
             points_.erase(oldest);
         }
         return &points_.emplace_back(point{what.at, what.version, {}, {}});
+    }
+    state_finding& finding_of(node_id id) {
+        for (auto& f : findings_)
+            if (f.who.id == id) return f;
+        return findings_.emplace_back(state_finding{{id, {}}});
+    }
+    /// A member is odd if it is outvoted. It is cleared if it agrees with a member that is not odd.
+    void judge(point const& p) {
+        auto const prevailing = driver::prevailing_checksum(p.digests);
+        auto const is_confirmed = [&](node_id id, std::uint64_t digest) {
+            return std::ranges::any_of(p.digests, [&](auto const& other) {
+                return other.first != id && other.second == digest &&
+                       !finding_of(other.first).is_odd;
+            });
+        };
+        for (auto const& [id, digest] : p.digests) {
+            bool const is_odd = prevailing && digest != *prevailing;
+            if (auto& f = finding_of(id); f.at <= p.at && (is_odd || is_confirmed(id, digest)))
+                f = {f.who, p.at, is_odd};
+        }
     }
     static std::string difference(point const& p) {
         std::map<std::uint64_t, std::size_t> counts;
@@ -79,6 +111,7 @@ private:
     }
 
     std::vector<point> points_;
+    std::vector<state_finding> findings_;  ///< has one for each node in `points_`
 };
 
 }  // namespace quorate::inline v1::driver

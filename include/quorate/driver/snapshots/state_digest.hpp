@@ -12,6 +12,7 @@
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/machine/machine.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/message.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <string>
@@ -77,6 +78,19 @@ inline std::optional<std::uint64_t> expected_digest(machine_traits const& machin
     return is_digest_comparable(machine, head) ? description_of(head).digest : std::nullopt;
 }
 
+/// What members compare of a snapshot; nothing if the machine's `digest` is needed and unknown.
+/// Only digests that were computed in one way have one version.
+inline messages::state_report report_of(machine_traits const& machine, snapshot_head const& head,
+                                        snapshot_id const& id,
+                                        std::optional<std::uint64_t> digest) {
+    if (!machine.is_comparable() || (machine.has_digest && !digest)) return {};
+    // Before an upgrade, programs write one version, although a newer one may have another digest.
+    auto const of_program = (machine.newest_version() - head.version) * 0x9E37'79B1U;
+    if (digest) return {id.at.index, ~(head.version + of_program), *digest};
+    return {id.at.index, head.version * 31 + head.chunk_bytes,
+            (std::uint64_t{id.digest.checksum} << 32U) ^ id.digest.bytes};
+}
+
 /// Returns one line if the machine that has just loaded this snapshot, or else the one at work, has
 /// another digest than the saved one had. A machine that throws is not compared.
 [[gnu::cold]] inline std::string digest_difference(hosted_machine& machine,
@@ -90,8 +104,15 @@ inline std::optional<std::uint64_t> expected_digest(machine_traits const& machin
          " differs from the saved one: its state_digest is ", found, ", not ", *expected,
          ", so save or load misses data, or the digest's code has changed"});
 }
-inline constexpr char const* served_state_advice =
-    "; this node may now lack data, so restart no other node, and see doc/repair.md";
+/// For a start that has loaded a snapshot of this node.
+inline char const* refused_start_advice(machine_traits const& machine) {
+    if (machine.state)
+        return "; if you have edited state_digest, start once without that function, and take a "
+               "snapshot; otherwise see doc/repair.md";
+    return "; if you have edited state_digest, raise snapshot_version, and let load(reader&, "
+           "std::uint32_t) read the older version; otherwise restart no other node, and see "
+           "doc/repair.md";
+}
 inline constexpr char const* refused_state_advice =
     "; this node does not serve that state; keep the sender's data, and see doc/repair.md";
 

@@ -13,6 +13,7 @@
 #include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine_lane.hpp>
+#include <quorate/driver/quarantine.hpp>
 #include <quorate/driver/rule_keeper.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/waiters/full_members.hpp>
@@ -101,8 +102,9 @@ public:
         for (cancellation const c : g.cancelled)
             if (!cancel(g, c)) machine_.cancel(c.id);
         if (!pump.works()) return refuse(g, not_running(pump.bad()));
-        if (driver::is_pending(pump.raft()->configuration()))
-            refuse_clients(g, pump.raft()->self());
+        if (status_.quarantined) refuse_all(g, pump.raft()->self());
+        else if (driver::is_pending(pump.raft()->configuration()))
+            refuse_clients(g, pump.raft()->self(), pending_error());
         // The clock is read after the requests. Otherwise a process that was stopped in between
         // would take an old state for a young one (rule: age-counts-from-the-question).
         if (!g.reads.empty()) reads().ask_at(now_with_sleep());
@@ -159,6 +161,7 @@ public:
     }
     template <class Raft>
     void watch(requests::changes&& r, Raft const& raft) {
+        if (status_.quarantined) return complete(r.op, quarantine_error(), applied_entries{});
         if (driver::is_pending(raft.configuration()))
             return complete(r.op, pending_error(), applied_entries{});
         watchers.add(std::move(r), raft, {options_.core.election_timeout, options_.leader_wait});
@@ -340,8 +343,7 @@ private:
     }
     /// Ends all calls but the reads of backups, also those that came before this node knew that its
     /// cluster is pending (rule: served-systems-are-chosen).
-    [[gnu::cold]] void refuse_clients(gathered& g, member_id self) {
-        auto const why = pending_error();
+    [[gnu::cold]] void refuse_clients(gathered& g, member_id self, error_code const& why) {
         refuse_writes(g, why);
         std::erase_if(g.reads, [&](pending_read& r) {
             if (r.op && !r.is_for_backup) complete(r.op, why, nullptr);
@@ -354,6 +356,15 @@ private:
         }
         if (reads_) reads_->fail_clients(why);
         watchers.end_all(why);
+    }
+    /// Also ends the reads of backups. This node would compute the results of the writes that are
+    /// in the log already, so these end as unknown (rule: odd-replicas-serve-nothing).
+    [[gnu::cold]] void refuse_all(gathered& g, member_id self) {
+        auto const why = quarantine_error();
+        refuse_clients(g, self, why);
+        refuse(g, why);
+        if (reads_) reads_->fail_all(why);
+        if (writes_ && office_.leading) writes_->lose_office(self, network_);
     }
     /// They stay in `g` as writes that have ended, like cancelled ones.
     void refuse_writes(gathered& g, error_code const& why) {

@@ -59,6 +59,7 @@ inline std::string why_not_ready(node_status const& status) {
 /// Why a client or a load balancer should use another node; empty if this one serves clients.
 inline std::string why_not_serving(node_status const& status) {
     auto why = why_not_ready(status);
+    if (why.empty() && status.quarantined) return *status.quarantined;
     if (why.empty() && status.pending) return *status.pending;
     if (!why.empty() || !status.witness) return why;
     return "this node is a working witness, which serves no clients: use a server";

@@ -220,9 +220,9 @@ inline html verdict_section(page_verdict const& verdict, html const& more) {
         place.group ? group + "host " + id : (status.witness ? "Witness " : "Node ") + id;
     auto const name =
         place.group ? html{"{}<a href='/'>host {}</a>", group, id} : html{"{}", title};
-    auto const why = status.state == run_state::waiting ? "this node belongs to no cluster"
-                     : status.pending                   ? why_not_serving(status)
-                                                        : why_not_ready(status);
+    auto const why = status.state == run_state::waiting     ? "this node belongs to no cluster"
+                     : status.pending || status.quarantined ? why_not_serving(status)
+                                                            : why_not_ready(status);
     return page_response(title + ": " + verdict.headline, page_header(name, place.program, why),
                          sections);
 }

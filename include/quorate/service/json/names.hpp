@@ -43,14 +43,6 @@ constexpr std::string_view json_name_of(std::string_view unnamed) {
     }
 }
 
-struct name_probe {
-    int first_field;
-};
-static_assert(find_type_name<name_probe>() == "name_probe" &&
-                  find_field_name<name_probe, 0>() == "first_field",
-              "quorate json: this compiler does not show the names of types and fields in the "
-              "signature of a function; use g++ or clang");
-
 }  // namespace quorate::inline v1::service
 
 #endif

@@ -283,7 +283,7 @@ private:
             return {};
         }
         if (c.kind == request_kind::time) {
-            encode_value(c.result.value, asked.now);
+            quorate::encode_value(c.result.value, asked.now);
             return {};
         }
         BOOST_TRY {

@@ -36,7 +36,8 @@ inline view_message replica_view(node_status const& s, std::optional<cluster_vie
                                  bool is_local_client) {
     auto view = client_view(s, std::move(cluster), is_local_client);
     bool const pauses = s.state == run_state::running && s.role == role::follower && !s.leader;
-    if (pauses && !s.removed && !s.pending && !s.witness && !s.stalled.disk && !s.stalled.machine)
+    if (pauses && !s.removed && !s.pending && !s.quarantined && !s.witness && !s.stalled.disk &&
+        !s.stalled.machine)
         view.is_ready = true;
     return view;
 }

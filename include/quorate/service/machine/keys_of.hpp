@@ -113,7 +113,7 @@ constexpr bool names_keys() {
 template <class M>
 void add_query_keys(bytes_view bytes, watch_keys& keys) {
     typename M::query query{};
-    if (decode_value(bytes, query))
+    if (quorate::decode_value(bytes, query))
         key_function<query_keys_name, M, typename M::query>::call(query, keys);
     else keys.add_all();
 }
@@ -126,7 +126,7 @@ void add_changed_keys(entry_run const& run, watch_keys& keys) {
     for_each_entry(run, [&](entry_view const& e) {
         // A configuration can raise the level, and `use_level` can change any answer.
         if (keys.has_all() || e.header.kind != entry_kind::command ||
-            !decode_value(e.payload, command))
+            !quorate::decode_value(e.payload, command))
             return keys.add_all();
         if constexpr (std::is_same_v<typename Machine::command, typename M::command>)
             function::call(command, keys);

@@ -128,7 +128,7 @@ inline http_response reply_response(machine_route const& route, reply_message co
     if (route.is == open_session) {
         out.begin_object().field("session", session_text(reply.session)).end_object();
     } else if (route.is == machine_route::kind::time) {
-        auto const now = decode_value<cluster_time>(reply.value).value_or(cluster_time{});
+        auto const now = quorate::decode_value<cluster_time>(reply.value).value_or(cluster_time{});
         auto const nanoseconds = std::to_string(now.time_since_epoch().count());
         if (integers == json_integers::text) out.value(nanoseconds);
         else out.literal(nanoseconds);

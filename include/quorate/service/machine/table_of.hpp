@@ -76,19 +76,19 @@ struct needs_name {
     static auto find() -> decltype(Finder::find(&M::needs));
 
     template <class M, machines::guard_fault Fault>
-    static constexpr void warn() {
+    static constexpr void report() {
         if constexpr (Fault == machines::guard_fault::skips_commands)
-            QUORATE_WARN(M,
-                         "service: needs is ignored for some or all commands, so any writer can "
-                         "send reserved commands; it must be static quorate::right needs(command "
-                         "const&), or have such an overload for each alternative");
+            QUORATE_REFUSE(M,
+                           "service: needs is ignored for some or all commands, so any writer can "
+                           "send reserved commands; it must be static quorate::right needs(command "
+                           "const&), or have such an overload for each alternative");
         else if constexpr (Fault == machines::guard_fault::takes_any_type)
-            QUORATE_WARN(
+            QUORATE_REFUSE(
                 M,
                 "service: the function template needs gets the whole command, not its alternative; "
                 "declare it with command const&, or constrain it to the alternatives");
         else if constexpr (Fault == machines::guard_fault::not_callable)
-            QUORATE_WARN_IF_DECLARED(
+            QUORATE_REFUSE_IF_FUNCTION(
                 M, needs,
                 "service: needs is ignored, so any writer can send reserved commands; it must be "
                 "public static quorate::right needs(command const&)");
@@ -104,7 +104,7 @@ right right_for(typename M::command const& c) {
     static_assert(needs::covers_all() || !is_wrong,
                   "service: needs must be `static quorate::right needs(command const&)`, or have "
                   "such an overload for each alternative");
-    if constexpr (!is_wrong || needs::covers_all()) needs_name::warn<M, needs::fault()>();
+    if constexpr (!is_wrong || needs::covers_all()) needs_name::report<M, needs::fault()>();
     return std::max({right::write, needs::ask_for_command(c, right::write),
                      needs::ask_for_alternative(c, right::write)});
 }
@@ -124,7 +124,7 @@ machines::session_command<Command> wrap_in_session(client_write const& w,
 /// These are other bytes than the client's (rule: only-decodable-commands).
 template <class Command>
 write_check encode_entry(Command const& c, writer& entry) {
-    encode_value(entry, c);
+    quorate::encode_value(entry, c);
     if (codecs::decodes_again(c, entry.view())) return {};
     entry.clear();
     return {.error = errc::command_not_decodable};
@@ -168,7 +168,7 @@ bool read_result(driver::write_result const& given, machine_result& out) {
         // A leader whose program has no sessions yet sends nothing for a result that is void.
         if (machines::may_be_absent<own> && !given.value && given.encoded.empty()) return true;
         std::optional<result> decoded;
-        if (!given.value && !decode_value(given.encoded, decoded.emplace())) return false;
+        if (!given.value && !quorate::decode_value(given.encoded, decoded.emplace())) return false;
         auto const& r = given.value ? *static_cast<result const*>(given.value) : *decoded;
         if constexpr (served<Machine>::has_sessions) {
             out.outcome = r.outcome;
@@ -186,7 +186,7 @@ errc answer_query([[maybe_unused]] void const* machine, [[maybe_unused]] bytes_v
     using M = typename served<Machine>::type;
     if constexpr (has_queries<M>) {
         typename M::query query{};
-        if (!decode_value(bytes, query)) return errc::request_invalid;
+        if (!quorate::decode_value(bytes, query)) return errc::request_invalid;
         auto const& plain = *static_cast<typename served<Machine>::plain const*>(machine);
         auto release = out.release;
         if constexpr (machines::has_markers<typename M::command>) {
@@ -216,14 +216,14 @@ failure encode_from_json(std::string_view json, json_limits const& limits, write
     void* part = value.get();
     if constexpr (is_variant<Whole>) part = std::addressof(value->template emplace<Index>());
     auto bad = service::read_json(json, json_type_of<Part>, part, limits);
-    if (!bad) encode_value(out, *value);
+    if (!bad) quorate::encode_value(out, *value);
     return bad;
 }
 /// The bytes are a `Stored`, which holds a `T`.
 template <class T, class Stored = T>
 std::string json_of_encoded(bytes_view bytes, json_integers integers) {
     Stored stored{};
-    if (!decode_value(bytes, stored)) return {};
+    if (!quorate::decode_value(bytes, stored)) return {};
     if constexpr (std::same_as<Stored, T>) {
         return quorate::to_json(stored, integers);
     } else {
@@ -288,11 +288,11 @@ constexpr auto query_operations(codecs::type_list<Query...>, std::index_sequence
 
 template <class M, class List = typename alternatives<typename M::command>::type>
 inline constexpr auto commands_of =
-    command_operations<M>(List{}, std::make_index_sequence<List::size>{});
+    service::command_operations<M>(List{}, std::make_index_sequence<List::size>{});
 template <class M, class List = typename query_list<M>::type>
 inline constexpr auto queries_of = [] {
     if constexpr (has_queries<M>)
-        return query_operations<M>(List{}, std::make_index_sequence<List::size>{});
+        return service::query_operations<M>(List{}, std::make_index_sequence<List::size>{});
     else return std::array<machine_operation, 0>{};
 }();
 

@@ -36,6 +36,7 @@ struct clock_of {
 struct slow {
     using command = std::int64_t;
     using result = std::int64_t;
+    static constexpr bool loads_in_place = false;
     instant* time;
     std::int64_t value = 0;
     static bool admissible(command c) { return c != 7; }

@@ -25,12 +25,12 @@ BOOST_AUTO_TEST_CASE(a_member_with_another_state_is_reported_once) {
     driver::divergence_monitor monitor;
     recording_announcer announcer;
     monitor.on_saved({{10}, 1, 77});
-    monitor.compare_own({1}, announcer);
-    monitor.compare({2}, {{10}, 1, 77}, announcer);
+    monitor.compare_own({{1}, {}}, announcer);
+    monitor.compare({{2}, {}}, {{10}, 1, 77}, announcer);
     BOOST_TEST(monitor.differences() == 0U);
 
-    monitor.compare({3}, {{10}, 1, 78}, announcer);
-    monitor.compare({3}, {{10}, 1, 78}, announcer);
+    monitor.compare({{3}, {}}, {{10}, 1, 78}, announcer);
+    monitor.compare({{3}, {}}, {{10}, 1, 78}, announcer);
     BOOST_TEST(monitor.differences() == 1U);
     BOOST_TEST((announcer.entries == std::vector{log_index{10}}));
     BOOST_TEST(
@@ -40,8 +40,8 @@ BOOST_AUTO_TEST_CASE(a_member_with_another_state_is_reported_once) {
 BOOST_AUTO_TEST_CASE(a_node_without_a_snapshot_has_nothing_to_compare) {
     driver::divergence_monitor monitor;
     recording_announcer announcer;
-    monitor.compare({2}, {{}, 0, 5}, announcer);
-    monitor.compare_own({1}, announcer);
+    monitor.compare({{2}, {}}, {{}, 0, 5}, announcer);
+    monitor.compare_own({{1}, {}}, announcer);
     BOOST_TEST(monitor.differences() == 0U);
 }
 
