@@ -441,7 +441,7 @@ private:
     void repeat_verdict(member_id to, bool declines) {
         bool const may_have_ended =
             declines && (machine_.traits().has_exact_digest || machine_.checker());
-        if (leads() && (may_have_ended || evidence().is_odd(to)))
+        if (leads() && !is_witness(to.store) && (may_have_ended || evidence().is_odd(to)))
             network_.send(driver::driver_parcel(*pump_.raft(), to, driver_message::verdict,
                                                 verdict_on(to).encode()));
     }
