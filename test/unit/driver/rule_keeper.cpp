@@ -111,6 +111,7 @@ BOOST_AUTO_TEST_CASE(unlisted_voters_may_not_become_a_quorum_except_on_the_way_b
     driver::founding_list const list{{{{1}, "h:1"}}};
     auto const refusal = [&](std::vector<electorate> const& history) {
         std::vector<core::logged_configuration<quorum>> logged;
+        logged.reserve(history.size());
         for (auto const& e : history)
             logged.push_back({{{1}, {logged.size() + 1}}, {e, std::nullopt}});
         core::log_view<quorum> const log{{{}, {history.size()}, {{{1}, {1}}}}, logged};
