@@ -218,6 +218,8 @@ if(LINUX AND NOT QUORATE_SANITIZE)
         <quorate_witness> <stock> <stock_client> <quoratectl> <kv>)
     quorate_check(renewal 300 "${here}/servers/serve/renewal.py"
         <serve_sample> <kv> <quorate_witness>)
+    quorate_check(local_users 300 "${here}/servers/serve/local_users.py"
+        <stock> <shard_server> <kv> <quoratectl> <kv_ctl>)
     quorate_check(unfinished_bodies 300 "${here}/servers/serve/unfinished_bodies.py" <stock>)
     foreach(kind kubernetes compose)
         quorate_check(deployment_${kind} 600 "${here}/servers/deployment/run" ${kind} <stock>

@@ -50,7 +50,8 @@ std::string check_config(kv::server_options const& o, std::vector<std::string>& 
     auto error = kv::check_admin_setup<quorate::transports::tls_credentials>(o, &warnings);
     std::vector<kv::user> users;
     if (error.empty() && !o.users.empty()) error = kv::read_users(o.users, users);
-    return error.empty() && o.autopilot ? kv::check_peer_port(o, true) : error;
+    if (error.empty()) error = kv::check_client_port(o, kv::likely_endpoints(o.client)).text;
+    return error.empty() ? kv::check_peer_port(o, true, o.login_flag()) : error;
 }
 
 }  // namespace

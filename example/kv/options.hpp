@@ -5,11 +5,14 @@
 
 #include <chrono>
 #include <cstdint>
+#include <quorate/service/port/exposure.hpp>
 #include <quorate/service/process/complete_options.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/options.hpp>
+#include <quorate/service/process/serve_flags.hpp>
 #include <quorate/service/process/server_help.hpp>
 #include <quorate/service/process/standard_flags.hpp>
+#include <span>
 #include <string>
 #include "service_layer.hpp"
 
@@ -20,6 +23,9 @@ inline program_names const kv_names{.program = "kv", .tool = "kv_ctl", .clients 
 struct server_options : process_options {
     std::string users;                 ///< the file; empty if there are none
     std::uint32_t client_timeout = 0;  ///< in seconds; 0: none
+
+    /// The flag that makes clients log in; empty if it was not given.
+    std::string login_flag() const { return users.empty() ? "" : "--users"; }
 };
 
 inline flag_table flags_of(server_options& o) {
@@ -35,11 +41,11 @@ inline flag_table flags_of(server_options& o) {
     t.add("--users", "FILE",
           "requires clients to log in (AUTH) as one of the users in FILE. kv_ctl user prints a "
           "line for the file, which is read again when it changes. Without it, anybody who can "
-          "reach the port has every right",
+          "reach the port may read and write, and the server's own user and root may administer",
           text_into(o.users));
     add_tls_flags(t, o);
     add_admin_port_flags(t, o);
-    add_access_flags(t, o, "--admin", ", and with --autopilot also --peer without TLS");
+    add_access_flags(t, o, "--admin");
     add_tuning_flags(t, o);
     return t;
 }
@@ -63,7 +69,16 @@ inline std::string usage(server_settings const& settings) {
 /// Returns one line that says what is wrong with the options, or an empty string.
 inline std::string complete_server_options(server_options& o) {
     auto const error = complete_options(o);
-    return error.empty() ? refuse_admin_flags(o, o.users.empty() ? "" : "--users") : error;
+    return error.empty() ? refuse_admin_flags(o, o.login_flag()) : error;
+}
+
+/// `--client` was resolved to `all` (rule: open-ports-need-consent).
+inline quorate::failure check_client_port(server_options const& o,
+                                          std::span<boost::asio::ip::tcp::endpoint const> all) {
+    bool const has_logins = !o.users.empty() || !o.client_tls.authorities.empty();
+    return check_exposure(o.client, all,
+                          {!o.client_tls.certificate.empty(), has_logins, o.trust_network},
+                          open_port_remedy("--client-tls and --users", true));
 }
 
 }  // namespace kv

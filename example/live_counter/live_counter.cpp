@@ -50,7 +50,7 @@ using second_release = counter<add, clear, increment>;
 
 constexpr char const* usage = R"(live_counter: a replicated counter that quoratectl operates
 
-  live_counter [--first-release] [--witness] ID DIRECTORY PEER_ADDRESS ADMIN_ADDRESS START
+  live_counter [OPTION...] ID DIRECTORY PEER_ADDRESS ADMIN_ADDRESS START
 
 START is one of:
   bootstrap     starts a new cluster with this node as its only member
@@ -60,6 +60,7 @@ START is one of:
 
 --first-release runs the previous version of this program, to try an upgrade.
 --witness runs a member that votes, but stores no data.
+--trust-network allows a peer port that other hosts can reach, or one beside an access file.
 The environment variable COUNTER_ACCESS may name an access file. SIGINT or SIGTERM stops the node.
 )";
 
@@ -67,6 +68,7 @@ struct arguments {
     quorate::node_id id;
     std::string directory, peer, admin, start, backup, access;
     bool witness = false;
+    bool trusts_network = false;
 };
 
 namespace asio = boost::asio;
@@ -109,6 +111,7 @@ void run(arguments const& a) {
     options.id = a.id;
     options.store.directory = a.directory;
     options.transport.listen = a.peer;
+    options.transport.trust_network = a.trusts_network;
     options.disk = disk.get_executor();
     options.witness = a.witness;
     if (a.start == "restore") {
@@ -140,6 +143,7 @@ int main(int argc, char** argv) try {
     std::vector<std::string> words{argv + 1, argv + argc};
     bool const is_first_release = std::erase(words, "--first-release") != 0;
     bool const witness = std::erase(words, "--witness") != 0;
+    bool const trusts_network = std::erase(words, "--trust-network") != 0;
     auto const id = words.empty() ? std::nullopt : quorate::service::parse_id(words[0]);
     auto const how = words.size() < 5 ? "" : words[4];
     bool const is_known = how == "restore" || how == "bootstrap" || how == "join" || how == "open";
@@ -149,8 +153,9 @@ int main(int argc, char** argv) try {
         return asks ? 0 : 2;
     }
     auto const* const access = std::getenv("COUNTER_ACCESS");
-    arguments const a{*id,    words[1], words[2], words[3], how, words.back(), access ? access : "",
-                      witness};
+    arguments const a{
+        *id,     words[1],      words[2], words[3], how, words.back(), access ? access : "",
+        witness, trusts_network};
     if (is_first_release) run<first_release>(a);
     else run<second_release>(a);
 } catch (std::exception const& e) {

@@ -81,6 +81,7 @@ void serve_replicated(std::string const& port, store& data, Settings const& sett
     options.id = {settings.id()};
     options.store.directory = data.directory / "raft";
     options.transport.listen = settings.peer();
+    options.transport.trust_network = settings.trust_network();
     options.disk = options.machine = threads.get_executor();
     options.import_from = {settings.import_from()};
     options.replace_data = settings.replace_data();

@@ -190,6 +190,8 @@ int main(int argc, char** argv) {
         std::puts("raw_server " QUORATE_VERSION_STRING);
         return 0;
     }
+    bool const trusts_network = argc > 1 && std::string{argv[argc - 1]} == "--trust-network";
+    if (trusts_network) --argc;
     std::map<std::uint64_t, sockaddr_in> addresses;
     for (int i = 3; i < argc; ++i) {
         std::string const text = argv[i];
@@ -204,7 +206,12 @@ int main(int argc, char** argv) {
     }
     quorate::node_id const id{argc > 3 ? raw_server::number_of(argv[1]) : 0};
     if (!addresses.contains(id.value))
-        raw_server::die("usage: raw_server ID DIRECTORY ADDRESS_OF_1 ADDRESS_OF_2 ...");
+        raw_server::die(
+            "usage: raw_server ID DIRECTORY ADDRESS_OF_1 ADDRESS_OF_2 ... [--trust-network]");
+    if (!trusts_network && ntohl(addresses[id.value].sin_addr.s_addr) >> 24U != IN_LOOPBACKNET)
+        raw_server::die(
+            "other hosts can reach this server, which authenticates nobody: append "
+            "--trust-network if you trust all of them");
     raw_server::server{
         {.id = id, .cluster = "raw_server", .retained_entries = 100}, argv[2], addresses}
         .run();

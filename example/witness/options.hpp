@@ -41,7 +41,7 @@ inline service::flag_table flags_of(options& o) {
         "127.0.0.1:7479");
     add_peer_tls_flags(t, o);
     add_admin_port_flags(t, o);
-    add_access_flags(t, o, "--admin", ", and --peer without TLS");
+    add_access_flags(t, o, "--admin");
     add_voter_flags(t, o);
     t.group(service::flag_headings::timing);
     t.add("--terms", "POLICY",
@@ -80,9 +80,7 @@ inline std::string complete(options& o) {
     o.witness = true;
     o.client = "127.0.0.1:0";  // unused, and so it collides with no --peer
     auto const error = complete_options(o);
-    auto for_admin_port = o;
-    for_admin_port.trust_network = false;  // without --admin, it is meant for --peer
-    return error.empty() ? refuse_admin_flags(for_admin_port, "") : error;
+    return error.empty() ? refuse_admin_flags(o, "") : error;
 }
 
 }  // namespace witness_program

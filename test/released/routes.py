@@ -44,7 +44,7 @@ def ports(stock: str, witness: str, host: str) -> Iterator[Port]:
             server, access, metrics = cluster[1], cluster.folder / "access", reserve_address()
             tokens = write_access_file(access, {r: r for r in ("read", "write", "admin")})
             server.token = tokens["admin"]
-            server.flags += ["--access", access]
+            server.flags += ["--access", access, "--trust-network"]
             if kind == "node":
                 server.start_alone("--metrics", metrics)
                 yield "metrics", metrics, [""]

@@ -10,6 +10,7 @@ import argparse
 import contextlib
 import functools
 import json
+import os
 import pathlib
 import shutil
 import socket
@@ -19,7 +20,7 @@ from collections.abc import Callable
 sys.dont_write_bytecode = True
 from cluster import (  # noqa: E402
     PATIENCE, ROOT, Cluster, Json, Program, Server, endpoint, expect, is_listening, isolate, run,
-    until)
+    until, write_access_file)
 from cluster.ports import try_to_reserve  # noqa: E402
 
 DATA = ROOT / "test/data/released"
@@ -349,6 +350,31 @@ class Archive:
         if self.name == "catalog":
             self.check_catalog()
 
+    def follow_advice_on_settings(self) -> None:
+        """A refusal of settings that 0.4 allowed changes no file, and its advice works."""
+        self.add_servers()
+        access, more = self.cluster.folder / "access", self.cluster.folder / "more.conf"
+        token = write_access_file(access, {"ada": "admin"})["ada"]
+        settings = self.cluster.folder / "server.conf"
+        settings.write_text(f"access = {access}\n")
+        more.write_text("log-format = text\n")
+        for server in self.cluster:
+            files = server.files()
+            server.token = token
+            server.flags += ["--config", settings]
+            server.environment["QUORATE_SERVER_ACESS"] = str(access)
+            assert "did you mean QUORATE_SERVER_ACCESS?" in run(
+                *server.command(), code=2, env=os.environ | server.environment)
+            del server.environment["QUORATE_SERVER_ACESS"]
+            assert "into one file" in run(*server.command("--config", more), code=2)
+            for flags, code in ([], 1), (["--check-config"], 2):
+                assert "or pass --trust-network" in run(*server.command(*flags), code=code)
+            expect(server.files() == files, f"a refusal has changed the files of {server}")
+        for server in self.cluster:
+            server.start("--trust-network")
+        self.check_answers()
+        expect_equal(self.cluster[1].ask("/v1/status", token="")[0], 401, "a stranger's status")
+
     def add_voters(self, first: Server) -> None:
         """For the quorum type that has no value with one member."""
         assert "waits for the nodes {2, 3}" in first.await_healthy().status()["pending"]
@@ -408,6 +434,7 @@ class Archive:
 
 STEPS = {"raw_server": [Archive.open_raw_nodes],  # a raw node has no backups
          "rule_nodes": [Archive.open_rule_nodes, Archive.restore_rule_nodes]}
+REFUSED = ("fb26f50a/stock.tar.xz", "fb26f50a/catalog.tar.xz")
 CASES: dict[str, list[Callable[[Cluster, Server], None]]] = {
     "stock": [stock_from_newest_snapshot, stock_from_older_snapshot, stock_after_a_rehearsal,
               stock_from_backup],
@@ -435,7 +462,10 @@ def main() -> None:
             with new_cluster() as cluster:
                 case(cluster, cluster.add(1))
         for file in archives:
-            for step in STEPS.get(program.name, [Archive.open_directories, Archive.restore_backup]):
+            steps = STEPS.get(program.name, [Archive.open_directories, Archive.restore_backup])
+            if str(file.relative_to(DATA)) in REFUSED:
+                steps = [*steps, Archive.follow_advice_on_settings]
+            for step in steps:
                 print(f"{file.relative_to(DATA)}: {step.__name__}", flush=True)
                 with new_cluster() as cluster:
                     step(Archive(file, cluster, programs))

@@ -169,6 +169,13 @@ constexpr right needed(node_command c) {
         c == node_command::info || c == node_command::last_save || c == node_command::changes;
     return reads ? right::read : right::admin;
 }
+/// Whether the request changes the cluster or hands out its data.
+inline bool administers(node_command c, request const& r) {
+    bool const reports = c == node_command::metrics || same_word(r[0], "CLUSTER.MEMBERS") ||
+                         same_word(r[0], "CLUSTER.PLAN") ||
+                         (same_word(r[0], "CLUSTER.AUTOPILOT") && r.size() == 1);
+    return needed(c) == right::admin && !reports;
+}
 /// Its commands are asked about one by one.
 constexpr right needed(transaction_command) { return right::read; }
 constexpr right needed(session_command) { return right::write; }

@@ -45,7 +45,8 @@ struct backend {
     read_gate reads;
     client_numbers numbers{};
     std::function<void()> shut_down{};  ///< ends the server, as a signal does
-    login_queue* logins = nullptr;      ///< null: everybody may do everything
+    login_queue* logins = nullptr;      ///< null: nobody logs in
+    bool trusts_network = false;        ///< without `logins`, every client may administer
     std::size_t clients_max = 0;        ///< connected at a time
     std::uint16_t port = 0;             ///< of the clients
     drain_progress drain{};

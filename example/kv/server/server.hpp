@@ -55,9 +55,8 @@ public:
     int run() {
         auto error = clients_.limit(options_, kept_values::descriptors_max);
         if (error.empty()) error = load_files();
-        // The autopilot would send the data to anybody who asks at that port.
-        if (error.empty() && options_.autopilot)
-            error = refuse_open_peer_port(options_, peer_port_, true);
+        if (error.empty())
+            error = refuse_open_peer_port(options_, peer_port_, true, options_.login_flag());
         if (error.empty()) error = open_ports();
         if (!error.empty()) return process_.fail(error);
         watch_certificate();
@@ -95,7 +94,8 @@ private:
             backend_.logins = &logins_.emplace(network_, options_.users);
             files.watch({.option = "--users",
                          .files = {{options_.users}, [this] { return logins_->read_file(); }},
-                         .loaded = [this] { use_users(); }});
+                         .loaded = [this] { use_users(); },
+                         .failed = [this] { logins_->use_file(); }});
         }
         auto const& place = process_.place();
         files.add_client_certificate("--client-tls", client_tls_,
@@ -113,8 +113,13 @@ private:
     }
 
     std::string open_ports() {
-        if (auto const bad = clients_.listener().listen("--client", options_.client, "clients"))
-            return bad.text;
+        endpoints found;
+        auto bad =
+            resolve_for_listening(network_.get_executor(), "--client", options_.client, found);
+        if (!bad) bad = check_client_port(options_, found);
+        if (!bad) bad = clients_.listener().listen(found, options_.client, "clients");
+        if (bad) return bad.text;
+        backend_.trusts_network = options_.trust_network;
         backend_.port = clients_.listener().port();
         backend_.clients_max = clients_.sessions_max();
         clients_.accept(

@@ -294,6 +294,11 @@ private:
         bool const is_report = r.what == node_command::info || r.what == node_command::metrics;
         if (!is_report && backend_.drain.is_draining()) return reject_for_stop(t);
         if (r.what == node_command::changes) return begin_changes(t, r.words);
+        // (rule: only-the-owner-administers)
+        if (!backend_.logins && !backend_.trusts_network && administers(r.what, r.words))
+            if (auto const why = refuse_local_user(user_of(ends_of(stream_.socket())), "--users");
+                !why.empty())
+                return replies_.fulfil(t, error_reply("NOPERM " + why));
         // These reports take long to format, so other clients and the node run between two of them.
         if (is_report) {
             is_.yielding = true;

@@ -19,6 +19,7 @@
 #include <filesystem>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <quorate/service/port/fair_queue.hpp>
 #include <quorate/service/port/guess_budget.hpp>
 #include <quorate/service/process/worker_pool.hpp>
@@ -68,16 +69,22 @@ public:
     /// but not during another call of either function.
     std::string read_file() {
         std::vector<user> users;
-        if (auto error = read_users(path_, users); !error.empty()) return error;
+        if (auto error = read_users(path_, users); !error.empty()) {
+            // A mistake in one line must not keep a revoked password alive.
+            auto const text = read_.empty() ? std::nullopt : read_refused_access(path_);
+            if (!text) return error;
+            read_ = still_listed(read_, *text);
+            return error + " (passwords that the file lacks are revoked anyway)";
+        }
         // Later loads follow symbolic links again, but not a new working directory.
         std::error_code ec;
         if (auto const fixed = std::filesystem::absolute(path_, ec); !ec) path_ = fixed.string();
         read_ = std::move(users);
         return "";
     }
-    /// Replaces the users. Call it once after each successful `read_file`.
+    /// Replaces the users. Call it after `read_file`, even if that has failed.
     void use_file() {
-        auto users = std::exchange(read_, {});
+        auto users = read_;
         warning_ = warn_of_old_hashes(users);
         std::vector<std::shared_ptr<account>> accounts;
         for (auto& u : users) {

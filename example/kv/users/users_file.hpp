@@ -60,6 +60,24 @@ inline std::string read_users(std::string const& path, std::vector<user>& users)
                : "";
 }
 
+/// What remains of `users` once their file has this text, which has a mistake: each password that
+/// a line still has beside its user's name. A correct line can lower a right, but not raise it.
+inline std::vector<user> still_listed(std::vector<user> const& users, std::string_view text) {
+    auto const lines = lines_of(text);
+    std::vector<user> kept;
+    for (auto u : users) {
+        auto const line = std::ranges::find_if(lines, [&](text_line const& l) {
+            return std::ranges::count(l.words, u.name) != 0 &&
+                   std::ranges::count(l.words, u.hash) != 0;
+        });
+        if (line == lines.end()) continue;
+        if (std::vector<user> parsed; add_user(*line, parsed).empty())
+            u.may = std::min(u.may, parsed.front().may);
+        kept.push_back(std::move(u));
+    }
+    return kept;
+}
+
 /// Names those whose hashes are of an old method; empty if there are none.
 inline std::string warn_of_old_hashes(std::vector<user> const& users) {
     std::string names;

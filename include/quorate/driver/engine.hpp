@@ -33,6 +33,7 @@
 #include <quorate/node/options.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <quorate/transport.hpp>
 #include <string_view>
 #include <type_traits>
 #include <utility>
@@ -418,6 +419,11 @@ QUORATE_OF_ENGINE group_id engine<Policies>::group() const {
     [[maybe_unused]] auto const& o = static_cast<running_engine<Policies> const*>(this)->options_;
     if constexpr (requires { group_id{o.transport.group}; }) return group_id{o.transport.group};
     else return {1};
+}
+template <class Policies>
+QUORATE_OF_ENGINE bool engine<Policies>::has_unprotected_port() const {
+    return transports::is_unprotected(
+        static_cast<running_engine<Policies> const*>(this)->options_.transport);
 }
 template <class Policies>
 QUORATE_OF_ENGINE void engine<Policies>::submit(writer& command, write_operation op,

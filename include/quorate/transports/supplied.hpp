@@ -31,6 +31,9 @@ struct supplied {
     struct options : Protocol::options {
         Dial dial{};
         connection_inbox inbox{};  ///< keep a copy, and pass it the connections of peers
+
+        /// False, because the program decides whose connections the node gets.
+        bool opens_plain_port() const { return false; }
     };
 
     template <class Executor, class Receiver>

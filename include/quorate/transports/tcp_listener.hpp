@@ -11,7 +11,9 @@
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/transport.hpp>
 #include <quorate/transports/close_on_exec.hpp>
+#include <quorate/transports/loopback.hpp>
 #include <quorate/transports/tcp_socket.hpp>
 #include <string>
 #include <utility>
@@ -42,6 +44,13 @@ public:
                     codecs::concat(
                         {"advertise: must be set to the address that peers connect to, because '",
                          listen, "' listens on every interface"})};
+        // (rule: open-ports-need-consent)
+        if (transports::is_unprotected(owner_.options()) && !is_loopback(at->address()))
+            return {errc::option_invalid,
+                    codecs::concat({"other hosts can reach ", listen,
+                                    " without TLS: use transports::tls with tls_mode::only, or set "
+                                    "options.transport.trust_network if you trust every host that "
+                                    "can reach the port"})};
         if (auto bad = open_acceptor(*at)) return bad;
         socket_error ignored;
         if (advertised.empty()) advertised = to_text(acceptor_->local_endpoint(ignored));

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
+#include <quorate/codecs/added_fields.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/options_of.hpp>
@@ -18,7 +19,8 @@ namespace quorate::inline v1::transports {
 
 /// The options of the TCP transport. The defaults suit a cluster in one data centre.
 struct tcp_options {
-    /// "host:port" with a numeric host or "localhost"; port 0 lets the system choose.
+    /// "host:port" with a numeric host or "localhost"; port 0 lets the system choose. An address
+    /// that other hosts can reach needs TLS or `trust_network`.
     std::string listen = "127.0.0.1:0";
     /// The address that other nodes are told to dial; if empty, it is where this node listens. It
     /// must be set if the node listens on every interface, since that address tells nobody where
@@ -58,6 +60,12 @@ struct tcp_options {
     /// The seed of the random part of the backoff. The node's own identity is mixed in, so all
     /// nodes may have one seed.
     std::uint64_t seed = 0;
+    /// Declares that everybody who can reach `listen` may read and change all data. Without it or
+    /// TLS, a start fails with option_invalid unless `listen` is a loopback address.
+    codecs::unencoded<bool> trust_network{};
+
+    /// Whether the transport listens for connections without TLS.
+    bool opens_plain_port() const { return true; }
 };
 
 struct tcp;

@@ -29,6 +29,9 @@ struct tls_options : tcp_options {
     /// Which node a certificate is of. Default: one that has the URI "quorate://any/ID", or
     /// "quorate://CLUSTER/ID", among its names.
     tls_names names = &names_node;
+
+    /// Whether the transport listens for connections without TLS.
+    bool opens_plain_port() const { return mode != tls_mode::only; }
 };
 
 /// Names the option that is out of its bounds, or succeeds. Reads the files of the credentials,

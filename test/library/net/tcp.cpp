@@ -191,7 +191,9 @@ BOOST_AUTO_TEST_CASE(a_listening_address_that_cannot_be_is_an_error_that_names_i
     io_context ctx;
     for (char const* bad : {"nonsense", "host.example:1", "127.0.0.1:99999", "192.0.2.1:1"}) {
         recorder seen;
-        tcp::endpoint<io_executor, recorder> e{ctx.get_executor(), quick(bad), seen};
+        auto o = quick(bad);
+        o.trust_network = true;
+        tcp::endpoint<io_executor, recorder> e{ctx.get_executor(), o, seen};
         auto const why = e.listen(identity(1));
         BOOST_TEST((why.code == errc::address_invalid), bad);
         BOOST_TEST(why.text.find(bad) != std::string::npos, why.text);

@@ -45,6 +45,9 @@ struct operated {
         node.emplace(context.get_executor(),
                      quorate_test::lone_node_options(directory.path(), disk));
         o.listen = "0";
+#ifndef __linux__
+        o.trust_network = true;  // the system does not tell who has connected
+#endif
         o.log = [this](std::string_view line) {
             std::lock_guard const lock{guard};
             lines.append(line).append("\n");
@@ -199,7 +202,7 @@ BOOST_AUTO_TEST_CASE(a_reload_revokes_a_token_even_if_the_file_is_broken) {
     std::string const old_token(32, 'o');
     std::string const new_token(32, 'n');
     write_secret(file, "ada admin token " + old_token);
-    operated o{{.access = file}};
+    operated o{{.access = file, .trust_network = true}};
     o.start();
     auto const snapshot = [&](std::string const& token) {
         return ask(o.address, "POST", "/v1/snapshots", "",
@@ -242,6 +245,11 @@ BOOST_AUTO_TEST_CASE(what_keeps_it_from_listening_has_a_typed_error) {
     };
     BOOST_TEST((error_of({.listen = "0.0.0.0:0"}) == errc::option_invalid));
     BOOST_TEST((error_of({.listen = "0", .access = "/no/such/file"}) == errc::option_invalid));
+    wal_test::temporary_directory const secrets;
+    auto const file = secrets.path() + "/access";
+    write_secret(file, "ada admin token " + std::string(32, 'a'));
+    BOOST_TEST((error_of({.listen = "0", .access = file}) == errc::option_invalid));  // a bypass
+    BOOST_TEST((error_of({.listen = "0", .access = file, .trust_network = true}) == errc::ok));
     BOOST_TEST((error_of({.listen = o.address}) == errc::address_in_use));
     BOOST_TEST((error_of({.listen = "localhost"}) == errc::address_invalid));
     BOOST_TEST((error_of({.listen = "0", .advertise = "host"}) == errc::address_invalid));

@@ -53,6 +53,7 @@ struct served_node {
         o.listen = "0";
         o.log = [](std::string_view) {};
         if (!access.empty()) o.access = write_access(access);
+        o.trust_network = true;
         server.emplace(*node, std::move(o));
         address = server->local_address();
         for (auto& run : runs) run = std::async(std::launch::async, [this] { context.run(); });

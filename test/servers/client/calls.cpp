@@ -45,6 +45,7 @@ struct served {
     explicit served(quorate::server_options o = {}) {
         node.emplace(io.get_executor(), quorate_test::lone_node_options(directory.path(), disk));
         o.listen = "127.0.0.1:0";
+        o.trust_network = true;
         server.emplace(*node, std::move(o));
         address = server->local_address();
         thread = std::thread{[this] { io.run(); }};

@@ -295,7 +295,7 @@ def protect(f: Fleet, _: argparse.Namespace) -> None:
     for name, text in *lines.items(), ("access", "".join(lines.values())):
         (f.trial.root / name).touch(0o600)
         (f.trial.root / name).write_text(text)
-    f.start(1, 2, 3, more=["--access", str(f.trial.root / "access")])
+    f.start(1, 2, 3, more=["--access", str(f.trial.root / "access"), "--trust-network"])
     f.await_ready()
     f.http("/v1/catalog", None, 401)
     f.ctl("create 1 --token-file admin", "created 1 group")

@@ -86,7 +86,7 @@ def life_of_one_host(trial: Trial) -> None:
         manager.settimeout(PATIENCE)
         host.environment["NOTIFY_SOCKET"] = manager.getsockname()
         host.start("--access", str(access), "--metrics", monitor, "--trace", str(trace),
-                   "--log-format", "json").await_open()
+                   "--log-format", "json", "--trust-network").await_open()
         expect(manager.recv(1000).startswith(b"READY=1"), "READY")
         until("the first write", lambda: write().endswith("200"))
         metrics = run("curl", "-sf", f"{monitor}/metrics")

@@ -27,6 +27,7 @@ struct encrypted {
         nodes.options = {"--client-tls", files};
         redis_connection::how.authorities = path("authority/authority.crt");
         if (!wants_certificates) return;
+        nodes.options.emplace_back("--trust-network");
         redis_connection::how.certificate = path("authority/client.crt");
         redis_connection::how.key = path("authority/client.key");
     }

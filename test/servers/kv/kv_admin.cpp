@@ -108,9 +108,26 @@ BOOST_AUTO_TEST_CASE(an_unprotected_admin_port_is_refused) {
     BOOST_TEST(users.lines() == 1, users.text);
     BOOST_TEST(users.says("give --access FILE"), users.text);
 
-    auto const missing = run_with(c, {"--admin", "0", "--access", c.path("missing")});
+    auto const missing =
+        run_with(c, {"--admin", "0", "--access", c.path("missing"), "--trust-network"});
     BOOST_TEST(missing.code == 1);
     BOOST_TEST(missing.says(c.path("missing")), missing.text);
+    BOOST_TEST(!std::filesystem::exists(c.directory(1)));
+}
+
+// (rule: open-ports-need-consent)
+BOOST_AUTO_TEST_CASE(unprotected_client_and_peer_ports_are_refused) {
+    cluster const c{1};
+    write_secret(c.path("users"),
+                 "ann read " + std::string{"$6$salt$"} + std::string(86, 'a') + "\n");
+    using words = std::vector<std::string>;
+    for (auto const& [flags, remedy] :
+         {std::pair{words{"--client", "0.0.0.0:0"}, "pass --client-tls and --users"},
+          {words{"--peer", "0.0.0.0:1", "--advertise", "127.0.0.1:1"}, "pass --peer-tls"},
+          {words{"--users", c.path("users")}, "bypass --users"}}) {
+        auto const refused = run_with(c, flags);
+        BOOST_TEST((refused.code == 1 && refused.says(remedy)), refused.text);
+    }
     BOOST_TEST(!std::filesystem::exists(c.directory(1)));
 }
 
@@ -125,7 +142,7 @@ BOOST_AUTO_TEST_CASE(sighup_revokes_a_token) {
         return status_of(get(admin, "/v1/members", fields));
     };
     write_secret(c.path("access"), "ann read token " + first + "\n");
-    c.options = {"--admin", admin, "--access", c.path("access")};
+    c.options = {"--admin", admin, "--access", c.path("access"), "--trust-network"};
     c.start_all();
     BOOST_TEST(status_of(get(admin, "/v1/members")) == "401");
     BOOST_TEST(status_for(first) == "200");

@@ -114,7 +114,8 @@ public:
                                            "--dir",
                                            data_ / ("node" + std::to_string(id)),
                                            "--peer",
-                                           address(id) + ":7479"};
+                                           address(id) + ":7479",
+                                           "--trust-network"};
             if (id > 1) words.emplace_back("--join");
             else words.insert(words.end(), {"--bootstrap", members});
             network::visit const there{nodes_[id - 1].place};

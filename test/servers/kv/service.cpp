@@ -81,9 +81,9 @@ BOOST_AUTO_TEST_CASE(the_unit_starts_a_server_that_says_when_it_is_ready) {
     command = replace(command, "/usr/local/bin/kv", link_to_kv(nodes));
     command = replace(command, "/var/lib/quorate-kv", nodes.directory(1));
     command = replace(command, "/etc/quorate-kv/users", users);
-    command =
-        replace(command, "$OPTIONS",
-                "--id 1 --client " + nodes.client_address(1) + " --peer " + nodes.peer_address(1));
+    command = replace(command, "$OPTIONS",
+                      "--id 1 --trust-network --client " + nodes.client_address(1) + " --peer " +
+                          nodes.peer_address(1));
     auto const path = nodes.path("notify");
     service_manager const manager{path};
     std::vector<std::string> words{"/usr/bin/env", "NOTIFY_SOCKET=" + path};

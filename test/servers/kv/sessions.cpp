@@ -148,7 +148,7 @@ BOOST_AUTO_TEST_CASE(the_python_examples_report_a_missing_password) {
     auto const users = nodes.path("users");
     std::ofstream{users} << "default write $6$salt$" << std::string(86, 'a') << "\n";
     std::filesystem::permissions(users, std::filesystem::perms::owner_read);
-    nodes.options = {"--users", users};
+    nodes.options = {"--users", users, "--trust-network"};
     nodes.start(1);
     nodes.connect(1);
     for (auto const& python : pythons_with_redis(nodes))

@@ -41,7 +41,7 @@ struct guarded {
     explicit guarded(std::size_t size = 1, std::vector<std::string> options = {}) : nodes{size} {
         write_users({"default write", "boss admin", "eye read"});
         nodes.options = std::move(options);
-        nodes.options.insert(nodes.options.end(), {"--users", file});
+        nodes.options.insert(nodes.options.end(), {"--users", file, "--trust-network"});
         nodes.start_all();
     }
 
@@ -192,11 +192,16 @@ BOOST_AUTO_TEST_CASE(who_is_taken_from_the_file_is_out_at_once) {
     std::ifstream in{g.file};
     for (std::string line; std::getline(in, line);)
         if (line.starts_with("boss")) kept = line + "\n";
-    std::ofstream{g.file} << kept;
+    std::ofstream{g.file} << kept << "broken\n";  // a mistake does not keep a password alive
     g.nodes[1].signal(SIGHUP);
     BOOST_TEST(eye.wait_closed());
     BOOST_TEST(say(boss, {"PING"}) == "PONG");
     BOOST_TEST(say(boss, {"AUTH", "eye", "of eye"}) == wrong_pass);
+    std::ofstream{g.file} << g.line_of("eye read");
+    g.nodes[1].signal(SIGHUP);
+    BOOST_TEST(boss.wait_closed());
+    eye = g.stranger();
+    BOOST_TEST(say(eye, {"AUTH", "eye", "of eye"}) == "OK");
 
     std::filesystem::permissions(g.file, std::filesystem::perms::others_read,
                                  std::filesystem::perm_options::add);

@@ -131,7 +131,7 @@ def main() -> int:
         with Server(given.program, program=Program(f"{machine} {SERVE.flags}")) as server:
             folder = server.dir.parent
             if machine == "rich":
-                server.flags = ["--access", folder / "access"]
+                server.flags = ["--access", folder / "access", "--trust-network"]
                 server.token = write_access_file(folder / "access", {"tester": "write"})["tester"]
             runs.append(Run(server.start_alone(), given.seed))
             if not compare(runs[-1], folder, given.count, given.seed):

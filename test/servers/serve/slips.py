@@ -117,7 +117,7 @@ def unfinished_edit() -> None:
     access, token = pathlib.Path("access"), "a" * 32
     access.touch(0o600)
     access.write_text(f"ada admin token {token}\n")
-    with Server(STOCK, 1, "--access", str(access.resolve())) as server:
+    with Server(STOCK, 1, "--access", str(access.resolve()), "--trust-network") as server:
         server.token = token
         server.start_alone()
 

@@ -38,7 +38,7 @@ class Service(Cluster):
         super().__init__(old, "--election-timeout", "3000", quoratectl=given.quoratectl)
         self.old, self.new = old, new
         self.tokens = write_access_file(self.folder / "access", {"ann": "admin", "bob": "write"})
-        self.add_flags("--access", self.folder / "access")
+        self.add_flags("--access", self.folder / "access", "--trust-network")
         os.environ["QUORATE_TOKEN"] = self.tokens["ann"]  # for the C++ programs
         for server in self:
             server.token = self.tokens["bob"]

@@ -57,6 +57,8 @@ public:
     QUORATE_OF_ENGINE ruling::shared_rule<quorum> rule() const;
     /// The `group` option of its transport; 1 if the transport has no such number.
     QUORATE_OF_ENGINE group_id group() const;
+    /// `transports::is_unprotected` for the options of its transport.
+    QUORATE_OF_ENGINE bool has_unprotected_port() const;
 
     /// Takes a write. Its encoded command is copied, or moved if it is large.
     QUORATE_OF_ENGINE void submit(writer& command, write_operation op, std::uint64_t id);

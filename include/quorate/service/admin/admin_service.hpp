@@ -63,6 +63,10 @@ public:
         if (auto bad = refuse_unknown_status(options_.unknown_status); !bad.empty())
             return {errc::option_invalid, "unknown_status: " + bad};
         if (auto bad = read_files(access_)) return bad;
+        if (auto bad =
+                check_bypass(access_ || options_.tls.verifies_clients,
+                             context_.owner->has_unprotected_peer_port, options_.trust_network))
+            return bad;
         // The port calls this object until it is closed, and pending operations keep both alive.
         auto const port = std::make_shared<http_port>(
             strand_,
@@ -232,7 +236,10 @@ private:
                 if (auto parts = parse_strict_address(own)) hosts.push_back(std::move(parts->host));
             policy.hosts = hosts;
         }
-        return context_.routes.judge(head, client, policy);
+        auto verdict = context_.routes.judge(head, client, policy);
+        if (!verdict.answer && !access_ && !options_.trust_network && administers(verdict.match))
+            verdict.answer = refuse_unless_owner(head, user_of(client.ends), options_.hosts);
+        return verdict;
     }
 
     void run(http_request const& r, http_client const& client, http_responder const& respond) {

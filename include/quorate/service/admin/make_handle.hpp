@@ -202,6 +202,7 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
     node_handle h;
     h.executor = engine->executor();
     h.group = engine->group();
+    h.has_unprotected_peer_port = engine->has_unprotected_port();
     h.status = [engine] { return engine->status(); };
     h.run = [engine, hints, program](cluster_request r, callback<cluster_answer> done) {
         std::make_shared<cluster_call<Policies>>(engine, hints, program, std::move(r),

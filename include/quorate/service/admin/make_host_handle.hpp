@@ -18,6 +18,7 @@
 #include <quorate/service/admin/group_path.hpp>
 #include <quorate/service/admin/host_handle.hpp>
 #include <quorate/service/admin/make_handle.hpp>
+#include <quorate/transport.hpp>
 #include <string>
 #include <utility>
 
@@ -152,6 +153,7 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
     auto const& options = engine->options();
     host_handle h;
     h.executor = engine->executor();
+    h.has_unprotected_peer_port = transports::is_unprotected(options.transport);
     h.name = options.name;
     h.cluster = engine->cluster();
     h.groups_max = options.groups_max;

@@ -35,6 +35,8 @@ struct owner_handle {
     std::function<void(callback<>)> run_blocking;
     /// Sets what peers learn when they connect. Errors: option_invalid.
     std::function<failure(std::string announced_addresses::*, std::string)> announce;
+    /// Its transport admits peers without TLS, although the network is not trusted.
+    bool has_unprotected_peer_port = false;
 };
 
 /// What an operator can ask of a node, as a table of functions. The ports use a node only through

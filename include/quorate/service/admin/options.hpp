@@ -24,11 +24,14 @@ struct admin_options {
     /// The "host:port" that tools dial, if it is not `listen`. For 0.0.0.0 and [::] the default is
     /// the host that the other nodes dial.
     std::string advertise{};
-    /// The access file's path (doc/tls_howto.md). Empty: whoever reaches the port has every right.
+    /// The access file's path (doc/tls_howto.md). It needs a transport with TLS, or `trust_network`
+    /// here or in the transport's options. Empty: anybody may read the status, but only this
+    /// process's user and root may change the cluster or take backups, and only on Linux.
     std::string access{};
     /// `with_tls{...}` of <quorate/with_tls.hpp>. By default the port has no TLS.
     service::any_tls tls{};
-    /// Allows an address that other hosts can reach without TLS or without an access file.
+    /// Allows an address that other hosts can reach without TLS or without an access file. Without
+    /// that file, whoever reaches the port then has every right.
     bool trust_network = false;
     /// More names that a request's Host may have. Without an access file, only these are accepted,
     /// and IP addresses, "localhost" and the hosts of this server's own addresses.

@@ -138,7 +138,7 @@ public:
           usage_{std::move(usage)},
           number_{++usage_->accepted},
           stream_{std::move(socket), service.tls ? service.tls.begin_session() : nullptr},
-          client_{stream_.from()},
+          client_{stream_.from(), {}, ends_of(stream_.socket())},
           conversation_{service.limits, service.style},
           deadline_{clock::now() + service.limits.head_time} {
         if (service.memory) memory_.emplace(service.memory);

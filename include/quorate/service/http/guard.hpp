@@ -12,6 +12,7 @@
 #include <quorate/service/http/conversation.hpp>
 #include <quorate/service/http/message.hpp>
 #include <quorate/service/port/access.hpp>
+#include <quorate/service/port/local_user.hpp>
 #include <quorate/service/port/right.hpp>
 #include <quorate/service/text/base64.hpp>
 #include <quorate/service/text/words.hpp>
@@ -27,10 +28,11 @@ namespace quorate::inline v1::service {
 struct http_client {
     boost::asio::ip::address from{};
     std::vector<std::string> certificate_names{};  ///< of a verified certificate
+    connection_ends ends{};
 };
 
 struct http_policy {
-    /// Null: whoever reaches the port has every right.
+    /// Null: no request needs credentials.
     access_list const* access = nullptr;
     /// The server's names, without ports. They matter only without an access list.
     std::span<std::string const> hosts{};
@@ -38,18 +40,52 @@ struct http_policy {
     std::span<std::string const> origins{};
 };
 
+/// The name or address in the value of a Host header.
+inline std::string_view bare_host(std::string_view host) {
+    auto const port = host.rfind(':');
+    if (port != std::string_view::npos && !host.ends_with(']')) host = host.substr(0, port);
+    if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
+    return host;
+}
+inline bool is_listed_host(std::string_view host, std::span<std::string const> names) {
+    host = bare_host(host);
+    if (host.ends_with('.')) host.remove_suffix(1);
+    return std::ranges::any_of(names, [&](auto const& name) { return same_word(host, name); });
+}
+
 /// Whether "host[:port]" names this server. A web page can point its own name at a loopback
 /// address, and then counts as the same origin as the server; but its requests still carry that
 /// name (rule: host-is-ours). An IP address and "localhost" cannot be taken over in this way.
 inline bool is_own_host(std::string_view host, std::span<std::string const> names) {
-    auto const port = host.rfind(':');
-    if (port != std::string_view::npos && !host.ends_with(']')) host = host.substr(0, port);
-    if (host.starts_with('[') && host.ends_with(']')) host = host.substr(1, host.size() - 2);
     boost::system::error_code ec;
-    boost::asio::ip::make_address(std::string{host}, ec);
-    if (host.ends_with('.')) host.remove_suffix(1);
-    return !ec || same_word(host, "localhost") ||
-           std::ranges::any_of(names, [&](auto const& name) { return same_word(host, name); });
+    boost::asio::ip::make_address(std::string{bare_host(host)}, ec);
+    std::string const localhost = "localhost";
+    return !ec || is_listed_host(host, {&localhost, 1}) || is_listed_host(host, names);
+}
+
+/// What shows that a proxy has forwarded the request; empty if nothing does. `aliases` are the
+/// names that the operator has allowed besides the server's own.
+inline std::string sign_of_proxy(http_head const& head, std::span<std::string const> aliases) {
+    for (auto const& [name, value] : head.fields)
+        if (same_word(name, "Forwarded") || same_word(name, "Via") ||
+            same_word(name, "X-Real-IP") ||
+            same_word(std::string_view{name}.substr(0, 12), "X-Forwarded-"))
+            return "the header " + in_quotes(name);
+    if (is_listed_host(head.field("Host"), aliases))
+        return "the Host " + in_quotes(head.field("Host"));
+    return head.is_http_1_0 ? "HTTP/1.0" : "";  // the default of nginx, which adds no header
+}
+
+/// The answer to an admin request at a port without credentials, unless the server's own user or
+/// root has sent it directly (rule: only-the-owner-administers). A proxy may run as one of them.
+inline std::optional<http_response> refuse_unless_owner(http_head const& head, local_user who,
+                                                        std::span<std::string const> aliases) {
+    auto why = refuse_local_user(who, "--access");
+    if (auto const sign = sign_of_proxy(head, aliases); !sign.empty())
+        why = "without --access, no admin request may pass a proxy, and this one has " + sign +
+              ": send it to the server's loopback address, or start the server with --access";
+    if (why.empty()) return std::nullopt;
+    return rejection(403, {errc::access_denied, std::move(why)});
 }
 
 /// The line of the access file that the request proves, or else why there is none.

@@ -36,6 +36,17 @@ inline failure check_exposure(std::string const& address,
             "other hosts can reach " + address + ", and it has " + lacks + ": " + remedy};
 }
 
+/// A port that asks for credentials must not have a way around it, even for local users.
+/// Errors: option_invalid.
+inline failure check_bypass(bool asks_for_credentials, bool has_unprotected_peer_port,
+                            bool trusts_network) {
+    if (!asks_for_credentials || !has_unprotected_peer_port || trusts_network) return {};
+    return {errc::option_invalid,
+            "this port asks for credentials, but anybody can bypass them through the peer port, "
+            "which has no TLS: use transports::tls with tls_mode::only, or set "
+            "options.transport.trust_network if you trust everybody who can reach the peer port"};
+}
+
 }  // namespace quorate::inline v1::service
 
 #endif

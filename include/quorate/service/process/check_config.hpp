@@ -56,9 +56,15 @@ template <class Credentials>
     return all;
 }
 
-[[gnu::cold]] inline std::string check_peer_port(process_options const& o, bool has_tls) {
-    auto const error = refuse_open_peer_port(o, o.peer, has_tls);
-    return !error.empty() && check_exposure(o.peer, likely_endpoints(o.peer), {}, "") ? error : "";
+[[gnu::cold]] inline std::string check_peer_port(process_options const& o, bool has_tls,
+                                                 std::string const& login_flag = "") {
+    if (refuse_open_peer_port(o, o.peer, has_tls, login_flag).empty()) return "";
+    auto const all = likely_endpoints(o.peer);
+    bool const is_open = bool{check_exposure(o.peer, all, {}, "")};
+    auto const port = parse_strict_address(o.peer).value().port;
+    return refuse_open_peer_port(
+        o, is_open ? o.peer : transports::to_text({all.front().address(), port}), has_tls,
+        login_flag);
 }
 
 /// `name` is the flag of the port at `address`, which is empty if there is no such port.

@@ -218,9 +218,8 @@ inline constexpr char const* port_tls_help =
 }
 
 /// Who may use the HTTP port that has the operator's routes. `port` is the flag of that port, and
-/// `more_trust` continues the help of `--trust-network`.
 [[gnu::cold]] inline void add_access_flags(flag_table& t, process_options& o,
-                                           std::string const& port, char const* more_trust = "") {
+                                           std::string const& port) {
     auto const read_host = [&o](std::string const& name, std::string const& value) {
         if (!is_host(value))
             return codecs::concat(
@@ -232,15 +231,17 @@ inline constexpr char const* port_tls_help =
     t.add("--access", "FILE",
           "the tokens and certificates that may use " + port +
               ", with their rights; quoratectl token prints its lines. It is read again when it "
-              "changes. Without it, anybody who reaches the port may do everything",
+              "changes. Without it, only the server's own user and root may change the cluster or "
+              "take backups, and anybody who reaches the port may do everything else",
           file_name_into(o.access));
     t.add("--host", "NAME",
           "an additional host name under which " + port +
               " may be reached without --access; may be repeated",
           read_host, flag_kind::list);
     t.add("--trust-network", "",
-          codecs::concat(
-              {"lets other hosts reach ", port, " without TLS or without --access", more_trust}),
+          "declares that everybody who can reach the server's ports is trusted. Other hosts may "
+          "then reach them without TLS or credentials, and --peer needs no TLS beside --access. "
+          "Without --access, every client may then administer the cluster",
           assign_to(o.trust_network, true));
 }
 

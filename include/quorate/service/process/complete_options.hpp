@@ -186,7 +186,6 @@ inline bool is_everywhere(std::string_view address) {
               {"--admin-tls", !o.admin_tls.certificate.empty()},
               {"--advertise-admin", !o.advertise_admin.empty()},
               {"--host", !o.hosts.empty()},
-              {"--trust-network", o.trust_network && !o.autopilot},  // which is for --peer then
               {"--unknown-status", o.unknown_status != process_options{}.unknown_status},
               {"--max-headers", differs(&server_limits::head_bytes_max)},
               {"--max-new-connections", differs(&server_limits::new_connections_max)},

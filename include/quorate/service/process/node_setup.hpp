@@ -50,6 +50,8 @@ void set_common_options(process_options const& o, peer_place const& place, Optio
     n.witness = o.witness;
     n.transport.listen = place.listen;
     n.transport.advertise = place.advertise;
+    if constexpr (requires { n.transport.trust_network; })
+        n.transport.trust_network = o.trust_network;
     if constexpr (requires { n.transport.mode; }) {
         using mode = decltype(n.transport.mode);
         auto const with_tls = o.plain_peers ? mode::both : mode::only;

@@ -31,9 +31,7 @@ inline std::string program_name(std::string_view path) {
 /// What `serve` and `serve_groups` share for the port of `--client`.
 [[gnu::cold]] inline void add_service_flags(flag_table& t, process_options& o, bool has_tls) {
     if (has_tls) add_tls_flags(t, o);
-    add_access_flags(t, o, "--client",
-                     ", and --peer without TLS. Every such host can then read, change and "
-                     "administer everything");
+    add_access_flags(t, o, "--client");
     add_http_flags(t, o);
 }
 
@@ -108,18 +106,28 @@ inline std::string program_name(std::string_view path) {
 inline std::string open_port_remedy(std::string const& flags, bool has_tls) {
     return (has_tls ? "pass "
                     : "rebuild this program with TLS (with_tls in doc/serve.md) and pass ") +
-           flags + ", or pass --trust-network if you trust every host that can reach the port";
+           flags + ", or pass --trust-network if you trust everybody who can reach the port";
 }
 
 /// A peer may forward any command, whatever the access file says (rule: open-ports-need-consent).
-/// `listen` is numeric. Returns one line that says what is wrong, or an empty string.
+/// `listen` is numeric. `login_flag` names the program's own flag that makes clients log in, if it
+/// was given. Returns one line that says what is wrong, or an empty string.
 [[gnu::cold]] inline std::string refuse_open_peer_port(process_options const& o,
-                                                       std::string const& listen, bool has_tls) {
+                                                       std::string const& listen, bool has_tls,
+                                                       std::string const& login_flag = "") {
     bool const is_protected = !o.peer_tls.certificate.empty() && !o.plain_peers;
-    if (is_protected || o.trust_network || is_loopback(listen)) return "";
-    return "other hosts can reach --peer " + listen + " without TLS: " +
-           open_port_remedy(o.plain_peers ? "--peer-tls without --plain-peers" : "--peer-tls",
-                            has_tls);
+    if (is_protected || o.trust_network) return "";
+    auto const remedy = open_port_remedy(
+        o.plain_peers ? "--peer-tls without --plain-peers" : "--peer-tls", has_tls);
+    if (!is_loopback(listen))
+        return "other hosts can reach --peer " + listen + " without TLS: " + remedy;
+    auto const bypassed = !o.access.empty()                   ? "--access"
+                          : !o.client_tls.authorities.empty() ? "--client-tls"
+                          : !o.admin_tls.authorities.empty()  ? "--admin-tls"
+                                                              : login_flag;
+    if (bypassed.empty()) return "";
+    return "every user of this host could bypass " + bypassed + " through --peer " + listen +
+           ", which has no TLS: " + remedy;
 }
 
 /// The options of the port of `--client`, without its TLS and its limit of connections.

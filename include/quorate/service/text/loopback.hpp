@@ -7,17 +7,13 @@
 #include <boost/system/error_code.hpp>
 #include <quorate/service/text/addresses.hpp>
 #include <quorate/service/text/words.hpp>
+#include <quorate/transports/loopback.hpp>
 #include <string_view>
 
 namespace quorate::inline v1::service {
 
-/// Also true for 127.0.0.1 as a socket of IPv6 reports it.
-inline bool is_loopback(boost::asio::ip::address const& a) {
-    namespace ip = boost::asio::ip;
-    if (a.is_v6() && a.to_v6().is_v4_mapped())
-        return ip::make_address_v4(ip::v4_mapped, a.to_v6()).is_loopback();
-    return a.is_loopback();
-}
+using transports::is_loopback;
+
 /// Whether the host of "host:port" is "localhost" or a loopback address. It looks up no name.
 inline bool is_loopback(std::string_view address) {
     auto const parts = parse_strict_address(address);

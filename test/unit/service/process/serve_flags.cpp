@@ -27,6 +27,24 @@ BOOST_AUTO_TEST_CASE(an_open_peer_port_needs_tls_or_consent) {
     BOOST_TEST(refuse_open_peer_port(o, "[::]:1", true) == "");
 }
 
+BOOST_AUTO_TEST_CASE(a_plain_peer_port_is_no_way_around_credentials) {
+    auto const refusal = [](process_options const& o, char const* login_flag = "") {
+        return refuse_open_peer_port(o, "127.0.0.1:1", true, login_flag);
+    };
+    process_options o;
+    BOOST_TEST(refusal(o, "--users").find("bypass --users") != std::string::npos);
+    o.client_tls.authorities = "ca.crt";
+    BOOST_TEST(refusal(o).find("bypass --client-tls") != std::string::npos);
+    o.access = "access";
+    BOOST_TEST(refusal(o).find("bypass --access") != std::string::npos);
+    o.peer_tls.certificate = "node.crt";
+    BOOST_TEST(refusal(o) == "");
+    o.plain_peers = true;
+    BOOST_TEST(refusal(o).find("without --plain-peers") != std::string::npos);
+    o.trust_network = true;
+    BOOST_TEST(refusal(o) == "");
+}
+
 BOOST_AUTO_TEST_CASE(a_program_has_its_own_flags_and_those_of_tls_only_with_tls) {
     process_options o;
     std::uint32_t limit = 0;

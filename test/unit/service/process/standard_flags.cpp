@@ -188,7 +188,7 @@ BOOST_AUTO_TEST_CASE(an_advertised_address_can_be_dialled) {
 BOOST_AUTO_TEST_CASE(flags_that_would_protect_nothing_are_refused) {
     BOOST_TEST(admin_error({"--access", "f"}) == "--access needs --admin");
     BOOST_TEST(admin_error({"--admin-tls", "c,k"}) == "--admin-tls needs --admin");
-    BOOST_TEST(admin_error({"--trust-network"}) == "--trust-network needs --admin");
+    BOOST_TEST(admin_error({"--trust-network"}) == "");  // it is also for the other ports
 }
 
 BOOST_AUTO_TEST_CASE(the_admin_port_is_no_way_around_the_checks_on_clients) {
