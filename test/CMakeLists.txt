@@ -120,6 +120,7 @@ if(LINUX)
     quorate_suite(own_rules 600 library/own_rules LINK quorate::compiled)
 endif()
 if(QUORATE_ROCKSDB)
+    quorate_suite(power_failures 300 library/power_failures LINK quorate_rocksdb)
     quorate_suite(rocksdb 300 LONG library/rocksdb unit/log_stores/rocksdb.cpp LINK quorate_rocksdb)
 endif()
 

@@ -17,6 +17,7 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <quorate/log_stores/rocksdb.hpp>
 #include <string>
 #include <utility>
 #include "compactor.hpp"
@@ -47,12 +48,21 @@ inline rocksdb::Options database_options() {
     o.table_factory.reset(rocksdb::NewBlockBasedTableFactory(tables));
     o.create_if_missing = true;
     o.write_buffer_size = 1U << 20U;
+    o.level0_file_num_compaction_trigger = 8;  // a sync flushes about half a buffer
     o.writable_file_max_buffer_size = 64U << 10U;
     o.max_bytes_for_level_base = o.target_file_size_base = 16U << 20U;
     o.max_open_files = 100;
     o.allow_fallocate = false;
     o.info_log_level = rocksdb::ERROR_LEVEL;
     o.keep_log_file_num = 1;
+    return o;
+}
+
+/// A power failure can leave a hole in RocksDB's unsynced write-ahead log. Without that log, it
+/// leaves a prefix of the writes, and the host's log has the rest (doc/durable_machines.md).
+inline rocksdb::WriteOptions without_wal() {
+    rocksdb::WriteOptions o;
+    o.disableWAL = true;
     return o;
 }
 
@@ -65,7 +75,8 @@ public:
     using state = std::shared_ptr<std::string const>;
 
     /// Creates no files, so that a new replica starts at once.
-    explicit database(std::string directory) : directory_{std::move(directory)} {
+    database(std::string directory, rocksdb::WriteOptions const& writes)
+        : directory_{std::move(directory)}, writes_{writes} {
         if (std::filesystem::exists(directory_ + "/CURRENT")) open();
     }
     database(database const&) = delete;
@@ -91,7 +102,7 @@ public:
         std::lock_guard const lock{guard_};
         stop_compacting_if_damaged();
         check(batch.Put("current", *own));
-        check(db_->Write({}, &batch));
+        check(db_->Write(writes_, &batch));
         compactor_->count(*own, batch.GetDataSize(), is_damaged_ ? 0 : erased);
         current_.swap(own);
     }
@@ -100,6 +111,13 @@ public:
     // These need a state.
 
     rocksdb::DB& rocks() { return *db_; }
+    void put(std::string const& key, rocksdb::Slice value) { check(db_->Put(writes_, key, value)); }
+    /// Makes all earlier writes durable.
+    void flush() {
+        rocksdb::FlushOptions options;
+        options.allow_write_stall = true;  // or the host's disk thread would wait for compactions
+        check(db_->Flush(options));
+    }
     std::uint64_t row_bytes() { return compactor_->row_bytes(); }
     std::uint64_t verify_next_file() {
         stop_compacting_if_damaged();
@@ -126,12 +144,10 @@ private:
             check(db_->SetOptions({{"disable_auto_compactions", "true"}}));
     }
     void open() {
-        rocksdb::DB* opened = nullptr;
         std::filesystem::create_directories(directory_);
         auto options = database_options();
         options.listeners.push_back(damage_);
-        check(rocksdb::DB::Open(options, directory_, &opened));
-        db_.reset(opened);
+        check(quorate::log_stores::open_database(options, directory_, db_));
         compactor_ = std::make_unique<compactor>(*db_);
         // A crash may have left other states. Prefixes begin with a digit.
         rocksdb::WriteBatchWithIndex nothing;
@@ -159,12 +175,13 @@ private:
         std::uint64_t bytes = 0;
         db_->GetApproximateSizes(&range, 1, &bytes).PermitUncheckedError();
         if (is_empty && bytes < (2U << 20U)) return {};
-        auto status = db_->DeleteRange({}, db_->DefaultColumnFamily(), first, end);
+        auto status = db_->DeleteRange(writes_, db_->DefaultColumnFamily(), first, end);
         if (status.ok()) compactor_->compact(first, end);
         return status;
     }
 
     std::string directory_;
+    rocksdb::WriteOptions writes_;  ///< for every write, so that none outlasts an earlier one
     std::shared_ptr<damage_record> damage_ =
         std::make_shared<damage_record>(directory_ + "/DAMAGED");
     std::unique_ptr<rocksdb::DB> db_;

@@ -26,8 +26,9 @@ public:
     using command = table::command;
     using query = table::query;
 
-    explicit rocks_table(std::string const& directory)
-        : db_{std::make_shared<database>(directory)}, state_{db_->current()} {}
+    explicit rocks_table(std::string const& directory,
+                         rocksdb::WriteOptions const& writes = without_wal())
+        : db_{std::make_shared<database>(directory, writes)}, state_{db_->current()} {}
     rocks_table fresh() const { return rocks_table{db_}; }
 
     void apply(table::put const& c) { check(batch_.Put(key_of("r" + c.key), c.value)); }
@@ -61,7 +62,7 @@ public:
     std::uint64_t sync_commits() const {
         rocksdb::WriteBatch nothing;
         db_->commit(state_, nothing);
-        check(db_->rocks().SyncWAL());
+        db_->flush();
         return db_->row_bytes();
     }
 
@@ -92,13 +93,10 @@ public:
     }
     /// The rows may not fit in memory, so each is written at once. They count only after `commit`.
     void load(quorate::reader& in) {
-        rocksdb::WriteOptions options;
-        options.disableWAL = true;  // the flush makes the rows durable before their commit
         while (in.u8() != 0) {
             auto const key = key_of("r" + std::string{in.text()});
-            check(db_->rocks().Put(options, key, in.text()));
+            db_->put(key, in.text());
         }
-        if (state_) check(db_->rocks().Flush({}));
     }
 
 private:

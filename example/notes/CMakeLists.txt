@@ -9,6 +9,11 @@ if(WIN32 OR NOT (QUORATE_PROTOC AND QUORATE_PROTOBUF AND QUORATE_UV AND QUORATE_
     return()
 endif()
 set(CMAKE_CXX_STANDARD 17)
+include(CheckIncludeFileCXX)
+check_include_file_cxx(rocksdb/db.h QUORATE_ROCKSDB_ALLOWS_CXX17)
+if(NOT QUORATE_ROCKSDB_ALLOWS_CXX17)  # the headers of RocksDB 11 need C++20
+    set(CMAKE_CXX_STANDARD 20)
+endif()
 
 add_custom_command(OUTPUT notes.pb.cc notes.pb.h settings.pb.cc settings.pb.h
     COMMAND "${QUORATE_PROTOC}" "-I${CMAKE_CURRENT_SOURCE_DIR}" --cpp_out=.

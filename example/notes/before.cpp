@@ -15,10 +15,7 @@ int main(int argc, char** argv) try {
     notes::serve(argv[2], [&](notes::Request const& request) {
         std::lock_guard const lock{mutex};
         auto reply = store.execute(request);
-        if (request.has_append()) {
-            store.commit();
-            notes::check(store.db->SyncWAL());
-        }
+        if (request.has_append()) store.commit();
         return reply;
     });
 } catch (std::exception const& e) {

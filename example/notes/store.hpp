@@ -6,6 +6,7 @@
 #include <notes.pb.h>
 #include <rocksdb/db.h>
 #include <rocksdb/utilities/write_batch_with_index.h>
+#include <rocksdb/version.h>
 #include <cstddef>
 #include <filesystem>
 #include <memory>
@@ -29,9 +30,13 @@ struct store {
     void open() {
         rocksdb::Options options;
         options.create_if_missing = true;
+#if ROCKSDB_MAJOR >= 10
+        check(rocksdb::DB::Open(options, directory / "db", &db));
+#else
         rocksdb::DB* opened = nullptr;
         check(rocksdb::DB::Open(options, directory / "db", &opened));
         db.reset(opened);
+#endif
     }
 
     /// A change stays in `pending` until `commit`.
@@ -51,8 +56,12 @@ struct store {
         if (!status.IsNotFound()) check(status);
         return value;
     }
+    /// Syncs, because a power failure can leave a hole among unsynced writes. `disableWAL` would
+    /// also prevent that, but this server ends without closing its database.
     void commit() {
-        auto const status = db->Write({}, pending.GetWriteBatch());
+        rocksdb::WriteOptions options;
+        options.sync = true;
+        auto const status = db->Write(options, pending.GetWriteBatch());
         pending.Clear();
         check(status);
     }

@@ -124,6 +124,7 @@ private:
         explicit storage(std::shared_ptr<folder> f) : files{std::move(f)}, db{guard::open(file())} {
             db.run("PRAGMA journal_mode = WAL");
             db.run("PRAGMA synchronous = NORMAL");  // the node's log has what a power cut takes
+            db.run("PRAGMA fullfsync = ON");        // on macOS, a plain sync does not order writes
             db.run("CREATE TABLE IF NOT EXISTS quorate_records(key INTEGER PRIMARY KEY, value)");
             create_orphan_table(db);
         }

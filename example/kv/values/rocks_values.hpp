@@ -47,6 +47,14 @@ struct rocks_silence : rocksdb::Logger {
     void Logv(char const*, va_list) override {}
 };
 
+/// A power failure can leave a hole in RocksDB's unsynced write-ahead log. Without that log, it
+/// leaves a prefix of the writes, and the node's log has the rest (doc/durable_machines.md).
+inline rocksdb::WriteOptions without_wal() {
+    rocksdb::WriteOptions options;
+    options.disableWAL = true;
+    return options;
+}
+
 /// A directory with databases, one for each state that was ever begun. The file `newest` names the
 /// one that counts. It is replaced by a rename, so a crash leaves the old name or the new one. Used
 /// by several threads: a state is loaded while another one is at work.
@@ -168,8 +176,9 @@ public:
     /// A state is loaded beside the one that is in use. Each has a few files besides its tables.
     static constexpr std::size_t descriptors_max = 2 * (open_tables_max + 16);
 
-    explicit rocks_values(std::string const& directory)
-        : place_{std::make_shared<rocks_place>(directory)} {
+    explicit rocks_values(std::string const& directory,
+                          rocksdb::WriteOptions const& writes = without_wal())
+        : place_{std::make_shared<rocks_place>(directory)}, writes_{writes} {
         auto const current = place_->current();
         if (current == 0) return;
         database_ = std::make_shared<database>(place_, current);
@@ -189,7 +198,7 @@ public:
     rocks_values& operator=(rocks_values&&) = default;
 
     /// An empty state beside this one. It makes its database when it is first written to.
-    rocks_values fresh() const { return rocks_values{place_}; }
+    rocks_values fresh() const { return rocks_values{place_, writes_}; }
     quorate::machine_position position() const { return facts_.at; }
     /// That of the state that was found.
     moment now() const { return facts_.now; }
@@ -214,9 +223,9 @@ public:
         out.text(note);
         out.u64(payload_bytes);
         check(batch_->Put(facts_key, as_slice(out.view())));
-        // Mostly not synced: the node's log has it, and gives it again. But the first position of a
-        // state must be there when the state counts.
-        flush(place_->current() != database_->number);
+        write_batch();
+        // A state must be durable, with its position, before it replaces the one that counts.
+        if (place_->current() != database_->number) check(database_->db->Flush({}));
         place_->choose(database_->number);
     }
 
@@ -273,7 +282,7 @@ public:
         ++facts_.size;
         write(key, 0, r, 0);
         // A state that is loaded may be larger than the memory. It counts only when it is whole.
-        if (is_batch_large()) flush();
+        if (is_batch_large()) write_batch();
         return true;
     }
     /// Precondition: the key is there. Its deadline stays.
@@ -312,7 +321,7 @@ public:
 
     /// The state as it is now. What was applied is committed, since that is between two turns.
     rocks_values freeze() const {
-        rocks_values still{place_};
+        rocks_values still{place_, writes_};
         still.database_ = database_;
         still.facts_ = facts_;
         if (database_) still.view_ = view{database_->db->GetSnapshot(), release{database_}};
@@ -363,7 +372,8 @@ private:
 
     using view = std::unique_ptr<rocksdb::Snapshot const, release>;
 
-    explicit rocks_values(std::shared_ptr<rocks_place> place) : place_{std::move(place)} {}
+    rocks_values(std::shared_ptr<rocks_place> place, rocksdb::WriteOptions const& writes)
+        : place_{std::move(place)}, writes_{writes} {}
 
     /// The node stops with these words, and its data stays as it is.
     static void check(rocksdb::Status const& s) {
@@ -452,15 +462,14 @@ private:
         if (!database_) database_ = std::make_shared<database>(place_, place_->begin());
     }
     /// Precondition: there is a database.
-    void flush(bool sync = false) {
-        rocksdb::WriteOptions options;
-        options.sync = sync;
+    void write_batch() {
         check(tails_.move_to(*batch_));
-        check(database_->db->Write(options, batch_->GetWriteBatch()));
+        check(database_->db->Write(writes_, batch_->GetWriteBatch()));
         batch_->Clear();
     }
 
     std::shared_ptr<rocks_place> place_;
+    rocksdb::WriteOptions writes_;
     std::shared_ptr<database> database_;  ///< null as long as nothing was written
     std::unique_ptr<rocksdb::WriteBatchWithIndex> batch_ =
         std::make_unique<rocksdb::WriteBatchWithIndex>(rocksdb::BytewiseComparator(), 0, true);

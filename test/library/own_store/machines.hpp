@@ -71,9 +71,9 @@ private:
     void open() {
         fs::create_directories(home_ / "db");
         sqlite3_open((home_ / "db/data").c_str(), &db_);
-        // No power fails here, so a write that reaches the kernel is durable.
+        // Each commit is durable, so sync_commits and sync_with_token have nothing more to sync.
         execute(
-            "PRAGMA synchronous = OFF; CREATE TABLE IF NOT EXISTS data(key PRIMARY KEY, value)");
+            "PRAGMA synchronous = EXTRA; CREATE TABLE IF NOT EXISTS data(key PRIMARY KEY, value)");
     }
 
     fs::path home_;

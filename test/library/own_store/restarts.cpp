@@ -213,7 +213,7 @@ struct table {
         if (r.must_continue()) BOOST_TEST(loads == 0);
     }
     static void check_all() {
-        wal_test::temporary_directory const directory;
+        wal_test::temporary_directory const directory{wal_test::memory_directory()};
         fs::path const root{directory.path()};
         in_process(root / "origin", [](database& store) { store.add(imported); });
         BOOST_REQUIRE(in_process(root / "origin", writing(form::durable)) == 0);

@@ -52,16 +52,20 @@ std::vector<kv::store::command> const commands{
 /// Each state machine gets a directory of its own, and each image, too.
 struct place {
     std::string next() { return root.path() + "/" + std::to_string(++count); }
-    kv::store open() { return kv::store{kv::rocks_values{root.path() + "/live"}}; }
+    kv::store open() { return kv::store{kv::rocks_values{root.path() + "/live", writes}}; }
     kv::store image() {
         auto const copy = next();
         std::filesystem::copy(root.path() + "/live", copy,
                               std::filesystem::copy_options::recursive);
         return kv::store{kv::rocks_values{copy}};
     }
-    wal_test::temporary_directory root;
+    rocksdb::WriteOptions writes = kv::without_wal();
+    wal_test::temporary_directory root{};
     int count = 0;
 };
+
+/// A kill then keeps the last commit. test/library/power_failures tests the usual settings.
+place with_wal() { return {.writes = {}}; }
 
 std::vector<std::byte> saved(kv::store const& s) {
     quorate::writer out;
@@ -80,7 +84,7 @@ BOOST_AUTO_TEST_CASE(it_is_a_state_machine) {
 }
 
 BOOST_AUTO_TEST_CASE(a_kill_at_any_moment_leaves_a_whole_state) {
-    for (auto const& finding : quorate::testing::durable_machine_suite(place{}, commands))
+    for (auto const& finding : quorate::testing::durable_machine_suite(with_wal(), commands))
         BOOST_ERROR(finding);
 }
 
@@ -131,8 +135,8 @@ BOOST_AUTO_TEST_CASE(a_full_disk_is_an_error_and_no_end_of_the_process) {
     BOOST_REQUIRE(::setrlimit(RLIMIT_FSIZE, &little) == 0);
     bool is_refused = false;
     try {
-        for (std::uint32_t i = 0; i < 100; ++i) {
-            values.put(std::to_string(i), {{{}, std::string(1000, 'x')}, 0, 1});
+        for (std::uint32_t i = 0; i < 200; ++i) {  // more than RocksDB's write buffers hold
+            values.put(std::to_string(i), {{{}, std::string(1U << 20U, 'x')}, 0, 1});
             values.commit({}, {}, {});
         }
     } catch (std::runtime_error const&) {
@@ -160,7 +164,7 @@ BOOST_AUTO_TEST_CASE(a_key_that_ends_before_the_next_one_is_dropped) {
 // Thousands of such changes fit into one transaction. What they write is held in memory until it is
 // committed, and then stands in the log of the database.
 BOOST_AUTO_TEST_CASE(small_changes_of_a_large_value_do_not_repeat_it) {
-    place p;
+    auto p = with_wal();
     auto m = p.open();
     std::string const large(1U << 20U, 'x');
     m.apply(kv::timed{1000, kv::set_many{{{"k", large}, {"other", large}}}});

@@ -36,7 +36,7 @@ bool eventually(auto holds) {
 }
 
 struct place {
-    rocks_table open() const { return rocks_table{live}; }
+    rocks_table open() const { return rocks_table{live, writes}; }
     rocks_table image() {
         auto const copy = root.path() + "/" + std::to_string(++images);
         std::filesystem::copy(live, copy);
@@ -71,17 +71,21 @@ struct place {
         return eventually([&] { return bytes(".sst") <= mebibytes << 20U; });
     }
 
-    wal_test::temporary_directory root;
+    rocksdb::WriteOptions writes = large_store::without_wal();
+    wal_test::temporary_directory root{};
     std::string live = root.path() + "/live";
     int images = 0;
 };
+
+/// A kill then keeps the last commit. test/library/power_failures tests the usual settings.
+place with_wal() { return {.writes = {}}; }
 
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(a_kill_at_any_moment_leaves_a_whole_state) {
     for (auto const& finding : quorate::testing::durable_machine_suite(
-             place{}, std::vector<table::command>{table::put{"a", "1"}, table::put{"\xFF", ""},
-                                                  table::put{"", "3"}, table::erase{"a"}}))
+             with_wal(), std::vector<table::command>{table::put{"a", "1"}, table::put{"\xFF", ""},
+                                                     table::put{"", "3"}, table::erase{"a"}}))
         BOOST_ERROR(finding);
 }
 
@@ -93,7 +97,7 @@ BOOST_AUTO_TEST_CASE(a_query_sees_commands_before_their_commit) {
 }
 
 BOOST_AUTO_TEST_CASE(the_rows_of_an_unfinished_load_do_not_return) {
-    place p;
+    auto p = with_wal();
     auto m = p.open();
     m.apply(table::put{"a", "1"});
     m.commit({{1, 1}, {{1}, {1}}});
@@ -166,7 +170,7 @@ BOOST_AUTO_TEST_CASE(deletions_free_their_space) {
 
 BOOST_AUTO_TEST_CASE(deletions_before_a_restart_free_their_space) {
     place const p;
-    p.fill(20);  // with four files, RocksDB would compact by itself
+    p.fill(20);  // with eight files, RocksDB would compact by itself
     {
         auto m = p.open();
         for (int n = 0; n < 15; ++n) write(m, table::erase{std::to_string(n)});

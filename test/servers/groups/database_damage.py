@@ -12,30 +12,29 @@ from large_store import GROUPS
 from operation import Trial, new_trial
 from served import await_placement, found
 
-VALUE = base64.b64encode(os.urandom(96 << 10)).decode()
 KEYS = 6
+VALUES = [base64.b64encode(os.urandom(96 << 10)).decode() for _ in range(KEYS + 1)]
 
 
 def put(host: Server, group: int, key: int) -> None:
     status, answer = host.post(f"/v1/groups/{group}/commands/put",
-                               {"key": str(key), "value": VALUE})
+                               {"key": str(key), "value": VALUES[key]})
     expect(status == 200, answer)
 
 
 def has(host: Server, group: int, key: int) -> bool:
     answer = host.post(f"/v1/groups/{group}/queries/get", {"key": str(key)})[1]
-    return bool(answer.get("result") == VALUE)
+    return bool(answer.get("result") == VALUES[key])
 
 
 def damage(host: Server, group: int) -> None:
-    """Overwrites a part of key 1. A start writes all rows to a table file, and begins a check."""
-    host.kill()
-    host.start().await_ready()
-    host.kill()
-    table = max(host.dir.glob(f"machines/{group}-*/*.sst"), key=os.path.getsize)
-    with table.open("r+b") as file:
-        file.seek(200_000)
-        file.write(b"damage")
+    """Overwrites a part of key 1. A stop writes all rows to table files; a start checks them."""
+    host.stop()
+    part = VALUES[1][1000:1032].encode()
+    tables = [t for t in host.dir.glob(f"machines/{group}-*/*.sst") if part in t.read_bytes()]
+    expect(bool(tables), "no table file has key 1")
+    for table in tables:
+        table.write_bytes(table.read_bytes().replace(part, bytes(len(part))))
     host.start().await_open()
 
 

@@ -215,10 +215,9 @@ BOOST_AUTO_TEST_CASE(a_damaged_or_missing_entry_is_named) {
     BOOST_REQUIRE(!sync(s));
     s.close();
     auto const change = [&](auto change_in) {
-        ::rocksdb::DB* opened = nullptr;
-        BOOST_REQUIRE(
-            ::rocksdb::DB::Open(w.options().database, w.options().directory, &opened).ok());
-        std::unique_ptr<::rocksdb::DB> const database{opened};
+        std::unique_ptr<::rocksdb::DB> database;
+        auto const o = w.options();
+        BOOST_REQUIRE(quorate::log_stores::open_database(o.database, o.directory, database).ok());
         BOOST_REQUIRE(change_in(*database, std::string(7, '\0') + '\2').ok());
     };
     change([](auto& d, auto const& key) { return d.Put({}, key, "not an entry"); });
@@ -259,10 +258,10 @@ BOOST_AUTO_TEST_CASE(a_database_of_something_else_stays_as_it_is) {
     world w;
     auto o = w.options();
     o.database.create_if_missing = true;
-    ::rocksdb::DB* opened = nullptr;
-    BOOST_REQUIRE(::rocksdb::DB::Open(o.database, o.directory, &opened).ok());
+    std::unique_ptr<::rocksdb::DB> opened;
+    BOOST_REQUIRE(quorate::log_stores::open_database(o.database, o.directory, opened).ok());
     BOOST_TEST(opened->Put({}, "mine", "1").ok());
-    delete opened;
+    opened.reset();
     BOOST_TEST(says(w.store().open(make_it).second, errc::store_foreign, "contains no Raft log"));
 }
 
