@@ -262,7 +262,8 @@ concept in_place_machine = machines::loads_in_place<M>;
 ///
 /// - `void sync_with_token(std::string const& token)`: the node's last call at a stop. It makes all
 ///   earlier changes durable, and then stores the token durably with them, in place of any older
-///   one. If it throws, the next start loads a snapshot.
+///   one. One synced write may not cover the earlier ones (doc/existing_programs.md). If it throws,
+///   the next start loads a snapshot.
 /// - `std::string stored_token() const`: that token, or an empty string. A start continues only if
 ///   it is that of the last stop.
 ///
@@ -289,8 +290,10 @@ struct machine_position {
 ///
 /// - `void commit(machine_position const&)`: the node calls it behind the commands of each turn.
 ///   It makes what they did and the position one unit: whatever happens, the state that is found
-///   later has all of it or nothing. It need not be durable when the call returns. The entries are
-///   durable in the node's log by then, and are applied again if the state has lost them.
+///   later has all of it or nothing. It need not be durable when the call returns, but a crash or a
+///   power failure must leave a prefix of the commits: if one survives, so do all earlier ones. The
+///   node applies only the entries after the position again, and cannot notice a hole before it.
+///   doc/durable_machines.md names settings of SQLite, RocksDB and LevelDB that ensure this.
 /// - `machine_position position() const`: that of the state that was found. It is asked once,
 ///   before all other calls but `fresh`.
 /// - `M fresh() const`, since two machines cannot share a place: an empty machine in another one.
