@@ -184,7 +184,7 @@ constexpr rule_error make_rule(std::span<rule_voter const> voters, Commits commi
     voter_table known{*list, voters};
     function_system<Commits, Elects> const system{*list, known, commits, elects};
     auto const convert = [&](truth_table const& writes, truth_table const& elections) {
-        if (known.unknown_id) return rule_error{rule_fault::unknown_voter, *known.unknown_id};
+        if (known.has_unknown_id) return rule_error{rule_fault::unknown_voter, known.unknown_id};
         if (known.unknown_zone)
             return rule_error{rule_fault::unknown_zone, {}, *known.unknown_zone};
         ground const g{system, system};

@@ -65,9 +65,16 @@ struct voter_table {
             ids[slot] = v.id.value;
             if (v.zone.empty()) continue;
             auto const at = find_zone(v.zone);
-            if (at == zone_count) zones[zone_count++] = {v.zone.data(), v.zone.size(), {}};
+            if (at == zone_count) add_zone(v.zone);
             zones[at].members.insert(slot);
         }
+    }
+    constexpr void add_zone(std::string_view name) {
+        auto at = zone_count;
+        for (; at != 0 && name < sorted_names[at - 1]; --at)
+            sorted_names[at] = sorted_names[at - 1];
+        sorted_names[at] = name;
+        zones[zone_count++] = {name.data(), name.size(), {}};
     }
     /// The slot of this voter, or `size`.
     constexpr std::size_t find(node_id id) const {
@@ -93,8 +100,11 @@ struct voter_table {
     std::uint64_t ids[truth_table::members_max] = {};  ///< by slot
     std::size_t size;
     zone zones[truth_table::members_max + 1] = {};
+    /// Sorted, because nodes may list the voters in different orders.
+    std::string_view sorted_names[truth_table::members_max] = {};
     std::size_t zone_count = 0;
-    std::optional<node_id> unknown_id;
+    node_id unknown_id{};  ///< not optional, because g++ would warn that it may be uninitialized
+    bool has_unknown_id = false;
     std::optional<zone_name> unknown_zone;
     bool was_asked_for_zones = false;
 };
@@ -119,7 +129,10 @@ public:
     constexpr bool has(Id id) const {
         auto const wanted = quorums::to_node_id(id);
         auto const slot = voters_->find(wanted);
-        if (slot == voters_->size) voters_->unknown_id = std::optional{wanted};
+        if (slot == voters_->size) {
+            voters_->unknown_id = wanted;
+            voters_->has_unknown_id = true;
+        }
         return set_.contains(slot);
     }
     /// How many of these voters are in the set. An ID that is listed twice counts twice.
@@ -164,6 +177,12 @@ public:
     }
     /// The number of zones that have a voter.
     constexpr int total_zones() const { return static_cast<int>(with_zones().zone_count); }
+    /// The names of all zones that have a voter, in the set or not. Each appears once, and they
+    /// ascend by their bytes, so every node sees the same order. A voter without a zone adds no
+    /// name. The span and the names are valid only during the call of the rule.
+    constexpr std::span<std::string_view const> zone_names() const {
+        return {with_zones().sorted_names, voters_->zone_count};
+    }
 
 private:
     constexpr quorums::voter_table const& with_zones() const {

@@ -31,6 +31,12 @@ constexpr bool two_zone_majorities(votes v) {
         found += int{2 * v.in_zone(zone) > v.total_in_zone(zone)};
     return found >= 2;
 }
+constexpr bool majority_in_most_zones(quorate::votes v) {
+    int won = 0;
+    for (auto zone : v.zone_names())
+        if (2 * v.in_zone(zone) > v.total_in_zone(zone)) ++won;
+    return 2 * won > v.total_zones();
+}
 constexpr bool node_1_and_another(votes v) { return v.has(1) && v.count() >= 2; }
 
 /// The voters 1 to `count`, of which each zone has `per_zone`.
@@ -64,7 +70,7 @@ BOOST_AUTO_TEST_CASE(a_constant_equals_the_value_made_at_run_time) {
                                        {7, "north"},
                                        {8, "north"},
                                        {9, "north"}},
-                                      two_zone_majorities, two_zone_majorities);
+                                      two_zone_majorities, majority_in_most_zones);
     BOOST_TEST((constant == rule_of(voters(9, 3), two_zone_majorities)));
 }
 
@@ -137,6 +143,39 @@ BOOST_AUTO_TEST_CASE(votes_describe_the_set_and_the_voters) {
         BOOST_TEST(v.zones() == int{v.has(10)} + int{v.has(20) || v.has(30)});
         return more_than_half(v);
     });
+}
+
+BOOST_AUTO_TEST_CASE(a_loop_sees_each_zone_once_in_ascending_order) {
+    std::vector<rule_voter> members{{1, "west"}, {2, "\xC3\xA9st"}, {3, "West"}, {4}, {5, "west"}};
+    std::vector<std::string_view> const expected{"West", "west", "\xC3\xA9st"};
+    auto const by_id = [](rule_voter const& a, rule_voter const& b) { return a.id < b.id; };
+    do {
+        rule_of(members, [&](votes v) {
+            BOOST_TEST_REQUIRE(std::ranges::equal(v.zone_names(), expected));
+            return more_than_half(v);
+        });
+    } while (std::ranges::next_permutation(members, by_id).found);
+}
+
+BOOST_AUTO_TEST_CASE(a_loop_can_ask_for_a_majority_in_most_zones) {
+    BOOST_TEST(outcome(voters(7, 3), majority_in_most_zones) ==
+               "2 of (7, 2 of (1, 2, 3), 2 of (4, 5, 6))");
+    std::string_view const letters = "ponmlkjihgfedcba";
+    std::vector<rule_voter> alone;
+    alone.reserve(letters.size());
+    for (std::size_t i = 0; i < letters.size(); ++i)
+        alone.emplace_back(i + 1, letters.substr(i, 1));
+    BOOST_TEST(quorums::is_majority(rule_of(alone, majority_in_most_zones)));
+}
+
+BOOST_AUTO_TEST_CASE(a_loop_asks_about_zones_even_if_there_are_none) {
+    auto const loops = [](votes v) { return v.zone_names().empty() && more_than_half(v); };
+    std::vector<rule_voter> const members{1, 2, 3};
+    threshold_tree tree;
+    auto const error = quorums::make_rule(members, loops, nullptr, true, tree);
+    BOOST_TEST((!error && error.uses_zones));
+    std::vector<wanted_member> const unset{{{1}, ""}};
+    BOOST_CHECK_THROW(rule_of(unset, loops), std::invalid_argument);
 }
 
 BOOST_AUTO_TEST_CASE(an_unsafe_rule_is_shown_by_two_sets) {
@@ -274,15 +313,17 @@ rule_fault check_random_rule(std::uint64_t seed) {
         BOOST_TEST_REQUIRE((tree == threshold_tree{}));
         return error.fault;
     }
-    for (std::size_t s = 0; s < writes.size(); ++s)
-        if (tree.commits(slot_set{s}) != writes[s] || tree.elects(slot_set{s}) != elections[s])
-            BOOST_FAIL("QUORATE_SEED=" << seed << ": " << tree.text() << " is wrong for " << s);
+    for (auto const& q : {tree, threshold_tree::of(tree.text())})
+        for (std::size_t s = 0; s < writes.size(); ++s)
+            if (q.commits(slot_set{s}) != writes[s] || q.elects(slot_set{s}) != elections[s])
+                BOOST_FAIL("QUORATE_SEED=" << seed << ": " << q.text() << " is wrong for " << s);
 
     writer bytes;
     tree.encode(bytes);
     reader in{bytes.view()};
     BOOST_TEST_REQUIRE((threshold_tree::decode(in) == tree), "QUORATE_SEED=" << seed);
-    BOOST_TEST_REQUIRE((threshold_tree::of(tree.text()) == tree), "QUORATE_SEED=" << seed);
+    BOOST_TEST_REQUIRE(threshold_tree::of(tree.text()).text() == tree.text(),
+                       "QUORATE_SEED=" << seed);
     return rule_fault::none;
 }
 
