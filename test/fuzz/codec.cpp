@@ -18,6 +18,7 @@
 #include <quorate/codec.hpp>
 #include <quorate/core/electors.hpp>
 #include <quorate/membership/configuration.hpp>
+#include <quorate/quorums/answers.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
@@ -118,7 +119,9 @@ void check_tree(threshold_tree const& tree, std::uint64_t seed) {
     threshold_tree again;
     auto const text = tree.text();
     require(!threshold_tree::parse(text, names, again), "the text of a tree is none");
-    require(again == tree && again.text() == text, "the text of a tree says another tree");
+    require(again.text() == text && (again == tree || quorums::digest_of_answers(again) ==
+                                                          quorums::digest_of_answers(tree)),
+            "the text of a tree says another system");
     writer out;
     tree.encode(out);
     reader in{out.view()};

@@ -18,6 +18,7 @@
 #include <quorate/quorums/from_tree.hpp>
 #include <quorate/quorums/is_shipped.hpp>
 #include <quorate/quorums/slot_map.hpp>
+#include <quorate/quorums/system_text.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <string>
 #include <utility>
@@ -86,7 +87,10 @@ template <class Quorum, class Convert>
         why = "the voters that are not witnesses must be able to commit and elect alone";
     else if (auto system = tree ? quorums::from_tree(*tree, now) : std::nullopt)
         return {std::move(system), {}, uses_zones};
-    else if (tree) why = "the program's quorum type cannot express " + tree->text();
+    // `text()` could show weights, which the type might be able to express.
+    else if (auto const gates = tree ? quorums::gates_of_system(*tree) : std::nullopt)
+        why = "the program's quorum type cannot express " +
+              quorums::gates_text(*gates, gates->members.ids());
     return {std::nullopt,
             codecs::concat(
                 {"the program's rule has no safe value for the voters {", names, "}: ", why}),

@@ -13,6 +13,7 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/slot_map.hpp>
 #include <quorate/quorums/tree_text.hpp>
+#include <quorate/quorums/weighted_form.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string>
@@ -65,6 +66,14 @@ inline std::string gates_text(system_gates const& g, std::span<node_id const> id
                                : "commit " + text(g.commit) + " elect " + text(g.elect);
 }
 
+/// The text for people, in which a weighted rule has its weights.
+[[gnu::cold]] inline std::string readable_text(system_gates g) {
+    bool const is_symmetric = g.commit == g.elect;
+    g.commit = readable_form(g.commit, g.members.size());
+    g.elect = is_symmetric ? g.commit : readable_form(g.elect, g.members.size());
+    return gates_text(g, g.members.ids());
+}
+
 /// The system without its lease, such as "majority of (1,2,3)" or "3 of (1:2, 2, 3)". Only a type
 /// without gates has a text that cannot be parsed: its own `text()`, or "its_kind of (1,2,3)".
 template <class Quorum>
@@ -78,7 +87,7 @@ template <class Quorum>
     // A node that knows only majorities compiles no gates.
     if constexpr (gate_described<Quorum> && !std::same_as<Quorum, majority>)
         if (auto const g = gates_of_system(q))
-            return is_majority(q) ? with_members("majority") : gates_text(*g, g->members.ids());
+            return is_majority(q) ? with_members("majority") : readable_text(*g);
     if constexpr (requires { std::string{q.text()}; }) return std::string{q.text()};
     else if constexpr (lease_holder<Quorum> && requires { q.rule(); })
         return quorums::system_text(q.rule());

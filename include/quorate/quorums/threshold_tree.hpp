@@ -20,6 +20,7 @@
 #include <quorate/quorums/refuse.hpp>
 #include <quorate/quorums/slot_map.hpp>
 #include <quorate/quorums/tree_text.hpp>
+#include <quorate/quorums/weighted_form.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <stdexcept>
@@ -121,12 +122,15 @@ public:
     constexpr std::optional<gate_tree> gates(question which) const {
         return rule(which).finished() ? std::optional{rule(which)} : std::nullopt;
     }
-    /// The text form, which `parse` reads back.
+    /// The text form, which `parse` reads back as a system with the same answers. It has the gates
+    /// of this tree, except that a weighted rule from `rule_of` is printed with its weights.
     template <class Names = letter_names>
     std::string text(Names const& names = {}) const {
-        if (symmetric()) return to_text(rules_.commit, members(), names);
-        return "commit " + to_text(rules_.commit, members(), names) + " elect " +
-               to_text(rules_.elect, members(), names);
+        auto const print = [&](gate_tree const& tree) {
+            return to_text(quorums::readable_form(tree, members().size()), members(), names);
+        };
+        if (symmetric()) return print(rules_.commit);
+        return "commit " + print(rules_.commit) + " elect " + print(rules_.elect);
     }
 
     friend constexpr bool operator==(threshold_tree const& x, threshold_tree const& y) {
