@@ -223,11 +223,13 @@ if(LINUX AND NOT QUORATE_SANITIZE)
         <stock> <shard_server> <kv> <quoratectl> <kv_ctl>)
     quorate_check(unfinished_bodies 300 "${here}/servers/serve/unfinished_bodies.py" <stock>)
     foreach(kind kubernetes compose)
-        quorate_check(deployment_${kind} 600 "${here}/servers/deployment/run" ${kind} <stock>
-            <quoratectl>)
+        quorate_check(deployment_${kind} 600 "${here}/servers/deployment/run" ${kind}
+            <stock_tls> <quoratectl>)
         quorate_check(released_${kind} 600 LONG "${here}/servers/deployment/run" --released ${kind}
             <stock> <quoratectl>)
     endforeach()
+    quorate_check(deployment_rounds 600 "${here}/servers/deployment/run" rounds <stock> <stock_tls>
+        <quoratectl>)
     quorate_check(autopilot 600 "${here}/servers/autopilot/run" <stock> <kv> <quorate_witness>
         <quoratectl>)
 

@@ -1,8 +1,8 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
-# Three voters and a spare of the example service `stock`, in any namespace (doc/kubernetes.md).
-# packaging/docker/Dockerfile builds the image.
+# Three voters and a spare of the example service `stock`, in any namespace. Create the Secrets
+# stock-tls and stock-access first, and the image of packaging/docker (doc/kubernetes.md).
 
 # The settings that all pods share (doc/configuration.md). A pod reads them when it starts.
 apiVersion: v1
@@ -18,7 +18,9 @@ data:
     peer = 0.0.0.0:7479
     client = 0.0.0.0:7379
     metrics = 0.0.0.0:7579
-    trust-network = true  # see the NetworkPolicy
+    peer-tls = /secrets/tls/tls.crt,/secrets/tls/tls.key,/secrets/tls/ca.crt
+    client-tls = /secrets/tls/tls.crt,/secrets/tls/tls.key
+    access = /secrets/access/access
     stop-delay = 3s  # until the service sends no more requests
 ---
 # Gives each pod a stable name, such as stock-0.stock-peers.
@@ -46,7 +48,7 @@ spec:
   ports:
     - {name: client, port: 7379, targetPort: client}
 ---
-# The only protection of the ports. It has no effect unless the network plugin enforces policies.
+# Adds to TLS and tokens. It has no effect unless the network plugin enforces policies.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -61,7 +63,7 @@ spec:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: stock}
       ports: [{port: 7379}, {port: 7479}]
-    # These pods of the same namespace have every right, including the admin routes.
+    # The clients, in the same namespace.
     - from:
         - podSelector:
             matchLabels: {stock-client: "true"}
@@ -145,13 +147,8 @@ spec:
               value: $(POD).stock-peers:7479
             - name: QUORATE_SERVER_ADVERTISE_CLIENT
               value: $(POD).stock-peers.$(NAMESPACE).svc:7379
-            - name: QUORATE_SERVER_HOST
-              value: "stock,\
-                stock.$(NAMESPACE),\
-                stock.$(NAMESPACE).svc,\
-                stock.$(NAMESPACE).svc.cluster.local,\
-                $(POD).stock-peers.$(NAMESPACE),\
-                $(POD).stock-peers.$(NAMESPACE).svc.cluster.local"
+            - name: QUORATE_CACERT  # for quoratectl
+              value: /secrets/tls/ca.crt
           # The shell only omits an empty zone, which the server would refuse.
           command: [sh, -c, 'exec stock ${ZONE:+"--zone=$ZONE"} "$@"', sh]
           args: [--config=/etc/stock/stock.conf]
@@ -186,9 +183,17 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: settings, mountPath: /etc/stock, readOnly: true}
+            # With subPath, the servers would not see a renewed Secret.
+            - {name: tls, mountPath: /secrets/tls, readOnly: true}
+            - {name: access, mountPath: /secrets/access, readOnly: true}
       volumes:
         - name: settings
           configMap: {name: stock}
+        # A server refuses keys and tokens that every user can read.
+        - name: tls
+          secret: {secretName: stock-tls, defaultMode: 0440}
+        - name: access
+          secret: {secretName: stock-access, defaultMode: 0440}
   volumeClaimTemplates:
     - metadata:
         name: data
