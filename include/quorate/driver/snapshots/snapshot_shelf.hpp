@@ -199,8 +199,7 @@ public:
         if (log) {
             start_->loaded = from.head().base;
             start_->loaded_payload_bytes = from.head().payload_bytes;
-            start_->loaded_report = report_of(machine.traits(), from.head(), id,
-                                              expected_digest(machine.traits(), from.head()));
+            keep_report(from, machine.traits());
         }
         return driver::load(machine, from, progress);
     }
@@ -470,11 +469,13 @@ private:
     }
     /// For a machine that is not loaded. A snapshot that cannot be read is not compared.
     [[gnu::cold]] void recall_report(snapshot_id const& id, hosted_machine const& machine) {
-        auto const& traits = machine.traits();
         typename store_type::source from;
-        if (traits.is_comparable() && !store_.pin(id, from))
-            start_->loaded_report =
-                report_of(traits, from.head(), id, expected_digest(traits, from.head()));
+        if (machine.traits().is_comparable() && !store_.pin(id, from))
+            keep_report(from, machine.traits());
+    }
+    void keep_report(typename store_type::source const& of, machine_traits const& machine) {
+        start_->loaded_report =
+            report_of(machine, of.head(), of.id(), expected_digest(machine, of.head()));
     }
     /// What an old store acknowledged is not known here, so its state is not used
     /// (rule: node-is-its-store).

@@ -12,6 +12,7 @@
 #include <quorate/driver/quarantine.hpp>
 #include <quorate/message.hpp>
 #include <quorate/types.hpp>
+#include <set>
 #include <span>
 #include <string>
 #include <utility>
@@ -85,25 +86,22 @@ private:
         }
     }
     static std::string difference(point const& p) {
-        std::map<std::uint64_t, std::size_t> counts;
-        for (auto const& [id, digest] : p.digests) ++counts[digest];
-        if (counts.size() < 2) return {};
-        auto const most =
-            std::ranges::max_element(counts, {}, [](auto const& c) { return c.second; });
-        bool const is_known =
-            std::ranges::count(counts, most->second, [](auto const& c) { return c.second; }) == 1;
+        std::set<std::uint64_t> kinds;
+        for (auto const& [id, digest] : p.digests) kinds.insert(digest);
+        if (kinds.size() < 2) return {};
+        auto const prevailing = driver::prevailing_checksum(p.digests);
+        auto const usual = prevailing.value_or(p.digests.begin()->second);
         std::string odd;
         std::string others;
         for (auto const& [id, digest] : p.digests) {
-            auto& list = digest == most->first ? others : odd;
+            auto& list = digest == usual ? others : odd;
             list += codecs::concat({list.empty() ? "" : ", ", id.value});
         }
         auto const place = codecs::concat({" at entry ", p.at.value});
-        if (2 < counts.size() && !is_known)
+        if (!prevailing && 2 < kinds.size())
             return codecs::concat({"the states of nodes ", others, ", ", odd, place, " differ in ",
-                                   counts.size(), " ways: see doc/repair.md"});
-        if (!is_known && p.digests.begin()->second != most->first) std::swap(odd, others);
-        if (!is_known)
+                                   kinds.size(), " ways: see doc/repair.md"});
+        if (!prevailing)
             return codecs::concat({"the states of nodes ", others, " and ", odd, " differ", place,
                                    ", and no majority shows which is right: see doc/repair.md"});
         return codecs::concat({"the state of node ", odd, " differs from that of nodes ", others,
