@@ -153,7 +153,8 @@ PARTS = {
          # What both a node's user and its driver name.
          "node_values": Layer("node/announced_address.hpp node/blocking_executor.hpp "
                               "node/changes.hpp node/check_contracts.hpp node/check_policies.hpp "
-                              "node/default_parts.hpp node/lost_quorum_report.hpp node/office.hpp "
+                              "node/default_parts.hpp node/file_policies.hpp "
+                              "node/lost_quorum_report.hpp node/office.hpp "
                               "node/options.hpp node/policies.hpp node/position.hpp "
                               "node/quorum_of.hpp node/rule.hpp node/start.hpp node/until.hpp",
                               f"{MEMBERSHIP} {COMMON} core status {POLICIES}"),
@@ -168,7 +169,8 @@ PARTS = {
                 Ban.SYSTEM: "driver/sync_signal.hpp",
                 Ban.THREADS: "service/", Ban.TYPE_ERASURE: "service/"},
         namespaces={"announcements": "node/announced_address.hpp", "machines": "snapshot_files.hpp",
-                    "option_checks": "node/options.hpp", "rehearsals": "node/rehearsal.hpp",
+                    "option_checks": "node/file_policies.hpp node/options.hpp",
+                    "rehearsals": "node/rehearsal.hpp",
                     "retries": "node/retry.hpp node/session.hpp",
                     "driver": "node/lost_quorum.hpp", "ruling": "node/rule*.hpp",
                     "until": "node/office.hpp node/until.hpp"},

@@ -436,6 +436,8 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
     auto const refuse = [](failure f) { return std::pair{restored{}, std::move(f)}; };
     if (auto f = driver::check_has_data("restore", {}, options.witness))
         return refuse(std::move(f));
+    if (auto f = option_checks::validate_file_policies<Policies>(options))
+        return refuse(std::move(f));
     auto const directory = target_of(options.store.directory);
     if (directory.empty() || !options.snapshots.directory.empty())
         return refuse(

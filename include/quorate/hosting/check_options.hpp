@@ -9,6 +9,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/records.hpp>
+#include <quorate/node/file_policies.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/types.hpp>
 #include <string_view>
@@ -45,6 +46,7 @@ failure check_role(host_options<Policies> const& o, incarnation store) {
 /// Names the option that is out of its bounds, or succeeds.
 template <class Policies>
 failure check_options(host_options<Policies> const& o) {
+    static_assert(option_checks::check_host_file_policies<Policies>());
     auto const bad = [](char const* text) { return failure{errc::option_invalid, text}; };
     if (o.name.empty()) return bad("name: must not be empty; give all hosts the same name");
     if (o.directory.empty())

@@ -13,6 +13,7 @@
 #include <quorate/fwd.hpp>
 #include <quorate/node/announced_address.hpp>
 #include <quorate/node/check_policies.hpp>
+#include <quorate/node/file_policies.hpp>
 #include <quorate/node/quorum_of.hpp>
 #include <quorate/node/rule.hpp>
 #include <quorate/options.hpp>
@@ -175,6 +176,7 @@ failure validate(node_options<Policies> const& o) {
         return {errc::option_invalid, "snapshot_receivers_max: must be positive"};
     if (127 < o.cluster_name.size())
         return {errc::option_invalid, "cluster_name: must have at most 127 bytes"};
+    if (auto f = option_checks::validate_file_policies<Policies>(o)) return f;
     return announcements::validate("client_address", o.client_address);
 }
 

@@ -69,6 +69,8 @@ struct policies_of {
     using clock = sim::clock;
     using entropy = sim::entropy;
     using observer = sim::observer;
+    /// `observed_store` does not show its file policy, and a simulated disk has no secrets.
+    static constexpr bool separate_file_policies = true;
 };
 template <class Subject>
 using policies = policies_of<typename Subject::quorum, typename Subject::terms,

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SNAPSHOT_STORES_FILE_OPTIONS_HPP
 #define QUORATE_SNAPSHOT_STORES_FILE_OPTIONS_HPP
 
+#include <optional>
 #include <quorate/options_of.hpp>
 #include <string>
 
@@ -15,6 +16,9 @@ struct file_options {
     /// when the node or the store is constructed.
     std::string directory;
     Files files{};
+    /// The file policy that has written existing snapshots, if that differs from `files`. Opening
+    /// the store converts those snapshots. Plain ones are converted without this option.
+    std::optional<Files> former_files{};
 };
 
 template <class Files>

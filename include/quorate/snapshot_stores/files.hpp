@@ -4,14 +4,17 @@
 #define QUORATE_SNAPSHOT_STORES_FILES_HPP
 
 #include <algorithm>
+#include <concepts>
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/files.hpp>
+#include <quorate/log_stores/system_files.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/chunk_order.hpp>
+#include <quorate/snapshot_stores/conversion.hpp>
 #include <quorate/snapshot_stores/file_draft.hpp>
 #include <quorate/snapshot_stores/file_format.hpp>
 #include <quorate/snapshot_stores/file_options.hpp>
@@ -47,13 +50,15 @@ public:
 
     explicit files(options o)
         : files_{std::move(o.files)},
+          former_files_{std::move(o.former_files)},
           directory_{log_stores::resolved<Files>(std::move(o.directory))} {}
 
     std::pair<found_snapshots, failure> open() {
         found_snapshots found;
-        whole_.clear();
-        damaged_.clear();
-        auto f = look_around(found);
+        std::vector<snapshot_id> unread;
+        auto f = look_around(found, unread);
+        if constexpr (!std::same_as<Files, log_stores::system_files>)
+            if (!f) f = convert_unread(unread, found);
         found.whole = whole_.list();
         return {std::move(found), std::move(f)};
     }
@@ -123,12 +128,15 @@ private:
         return files_.list(directory_, names).code == errc::store_not_found &&
                !files_.make_directory(directory_);
     }
-    failure look_around(found_snapshots& found);
+    failure look_around(found_snapshots& found, std::vector<snapshot_id>& unread);
     failure look_at(snapshot_id const& id, found_snapshots& found);
+    [[gnu::cold]] failure convert_unread(std::vector<snapshot_id> const& unread,
+                                         found_snapshots& found);
     failure publish(draft const& d, snapshot_id const& id);
     [[gnu::cold]] void remove_unused_ranges();
 
     Files files_;
+    std::optional<Files> former_files_;
     std::string directory_;
     shelf<file_pin> whole_;
     std::vector<snapshot_id> damaged_;  // found by `open`, and not replaced yet
@@ -156,7 +164,10 @@ void files<Files>::remove_unused_ranges() {
 /// a process may have died between a rename and the sync of the directory, and the log must not be
 /// cut to a snapshot whose name can go (rule: found-is-not-durable; Z63).
 template <class Files>
-failure files<Files>::look_around(found_snapshots& found) {
+failure files<Files>::look_around(found_snapshots& found, std::vector<snapshot_id>& unread) {
+    found = {};
+    whole_.clear();
+    damaged_.clear();
     std::vector<std::string> names;
     if (auto f = files_.make_directory(directory_)) return f;
     if (auto f = files_.list(directory_, names)) return f;
@@ -169,6 +180,7 @@ failure files<Files>::look_around(found_snapshots& found) {
             found.note += path + ": removed this incomplete snapshot; ";
         } else if (auto const id = parse_file_name(name)) {
             if (auto f = look_at(*id, found)) return f;
+            if (!whole_.find(*id)) unread.push_back(*id);
         } else if (auto const begun = parse_file_name(part); begun && name.ends_with(part_suffix)) {
             found.parts.push_back(*begun);
         } else if (!linked_range::owner_of(name).empty()) {
@@ -192,6 +204,29 @@ failure files<Files>::look_at(snapshot_id const& id, found_snapshots& found) {
     if (f) found.note += f.text + "; ";
     else whole_.put(id, new file_pin);
     return {};
+}
+
+/// Converts the snapshots that another file policy has written. Fails if the key may be wrong: a
+/// node would take that for damage, give up its log, and replace them (rule: one-file-policy).
+template <class Files>
+failure files<Files>::convert_unread(std::vector<snapshot_id> const& unread,
+                                     found_snapshots& found) {
+    std::string unknown;
+    bool has_converted = false;
+    for (auto const& id : unread) {
+        auto const [result, bad] = snapshot_stores::adopt(files_, former_files_, directory_, id);
+        if (bad) return bad;
+        if (result == adoption::unknown_policy) unknown = path_of(id);
+        if (result == adoption::converted) has_converted = true;
+    }
+    if (std::vector<snapshot_id> ignored; has_converted)
+        if (auto f = look_around(found, ignored)) return f;
+    if (unknown.empty() || !whole_.list().empty()) return {};
+    return {errc::store_foreign,
+            unknown +
+                ": the file policy does not read this snapshot; correct the key, or set "
+                "snapshots.former_files to the policy that wrote it; if the file is damaged, move "
+                "it out of the directory"};
 }
 
 template <class Files>
