@@ -125,14 +125,14 @@ public:
     /// Signature: void(error_code). Errors: none. Cancellation: none.
     template <class Token>
     auto async_stop(Token&& token) {
-        auto begin = [finish = port_.finish, executor = executor_](auto handler) {
-            auto const op = std::make_shared<driver::operation_ptr<error_code>>(
-                driver::make_operation<error_code>(std::move(handler), executor));
+        auto begin = [finish = port_.finish](driver::operation_ptr<error_code> stop) {
+            auto const op = std::make_shared<driver::operation_ptr<error_code>>(std::move(stop));
             auto const done = [op] { driver::complete(*op, error_code{}); };
             if (finish) finish(done);
             else done();
         };
-        return boost::asio::async_initiate<Token, void(error_code)>(std::move(begin), token);
+        return boost::asio::async_initiate<Token, void(error_code)>(
+            driver::initiate_operation{executor_, std::move(begin)}, token);
     }
 
     /// Catches SIGINT and SIGTERM, and then stops as `serve` does (doc/proxies.md): fails /ready,

@@ -43,15 +43,15 @@ auto async_while_leading(Node& node, Work work, Token&& token) {
     static_assert(fits,
                   "while_leading: the coroutine must be boost::asio::awaitable<void> f(Node&, "
                   "quorate::office); under serve, Node is quorate::serve_options<M>::node_type");
-    auto begin = [&node](auto handler, [[maybe_unused]] Work own) {
-        auto op = driver::make_operation<error_code>(std::move(handler), node.get_executor());
+    auto begin = [&node]([[maybe_unused]] driver::operation_ptr<error_code> op,
+                         [[maybe_unused]] Work own) {
         if constexpr (fits)
             std::make_shared<service::leader_supervisor<Node, Work>>(node, std::move(own),
                                                                      std::move(op))
                 ->await_leadership();
     };
-    return boost::asio::async_initiate<Token, void(error_code)>(std::move(begin), token,
-                                                                std::move(work));
+    return boost::asio::async_initiate<Token, void(error_code)>(
+        driver::initiate_operation{node.get_executor(), std::move(begin)}, token, std::move(work));
 }
 
 /// Returns a function that starts `async_while_leading` with a copy of `work` at the node that it

@@ -9,7 +9,6 @@
 #include <boost/asio/cancellation_state.hpp>
 #include <boost/asio/cancellation_type.hpp>
 #include <boost/asio/compose.hpp>
-#include <boost/asio/post.hpp>
 #include <chrono>
 #include <concepts>
 #include <cstdint>
@@ -19,6 +18,7 @@
 #include <quorate/codecs/splitmix64.hpp>
 #include <quorate/driver/calls/engine_access.hpp>
 #include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/calls/operation.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/fwd.hpp>
@@ -169,9 +169,10 @@ struct repeated_write {
     decltype(retries::proposer_of(std::declval<Node&>())) propose;
     decltype(retries::witness_test_of(std::declval<Node&>())) is_witness;
     Steps steps;
-    instant deadline;
+    duration patience;
     std::unique_ptr<timer_type> timer;
-    std::uint64_t random;
+    instant deadline{};
+    std::uint64_t random = 0;
     bool has_begun = false;
     bool is_refused = false;
 
@@ -180,8 +181,16 @@ struct repeated_write {
     void operator()(Self& self) {
         if (!std::exchange(has_begun, true)) {
             self.reset_cancellation_state(boost::asio::enable_total_cancellation{});
+            // A deferred call begins long after it was made.
+            auto const now = clocks::steady{}.now();
+            deadline = now + patience;
+            random = static_cast<std::uint64_t>(now.time_since_epoch().count());
             is_refused = !steps.begin();
-            if (is_refused) return boost::asio::post(std::move(self));
+            if (is_refused) {
+                auto const executor = timer->get_executor();
+                auto resume = driver::make_operation<>(std::move(self), executor);
+                return driver::complete(resume);
+            }
         }
         if (is_refused) return end(self, errc::session_busy);
         if (self.cancelled() != boost::asio::cancellation_type::none) {
@@ -199,15 +208,10 @@ struct repeated_write {
     void operator()(Self& self, error_code, pause_over) {
         (*this)(self);
     }
-    template <class Self>
-    void operator()(Self& self, error_code why) {
-        if (!goes_on(self, why, steps.take(why))) end(self, why);
-    }
-    template <class Self>
-    void operator()(Self& self, error_code why, result given)
-        requires(!std::is_void_v<result>)
-    {
-        if (!goes_on(self, why, steps.take(why, given))) end(self, why, std::move(given));
+    /// `given` is the try's result, unless that is void.
+    template <class Self, class... Given>
+    void operator()(Self& self, error_code why, Given... given) {
+        if (!goes_on(self, why, steps.take(why, given...))) end(self, why, std::move(given)...);
     }
 
 private:
@@ -256,12 +260,9 @@ template <class Wanted, class Node, class Steps, class Token>
 auto start(Node& node, Steps steps, time_limit patience, Token&& token) {
     using operation = repeated_write<Node, Steps, Wanted>;
     auto const executor = node.get_executor();
-    clocks::steady clock;
     return boost::asio::async_compose<Token, typename driver::propose_signature<Wanted>::type>(
         operation{retries::proposer_of(node), retries::witness_test_of(node), std::move(steps),
-                  clock.now() + patience.value,
-                  std::make_unique<typename operation::timer_type>(executor),
-                  static_cast<std::uint64_t>(clock.now().time_since_epoch().count())},
+                  patience.value, std::make_unique<typename operation::timer_type>(executor)},
         token, executor);
 }
 

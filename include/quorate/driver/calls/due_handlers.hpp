@@ -32,6 +32,7 @@ public:
         /// `is_at_home`: the handler runs on the node's executor.
         element(functions const& f, bool is_at_home) : functions_{&f}, is_at_home_{is_at_home} {}
         ~element() = default;
+        bool is_at_home() const { return is_at_home_; }
 
     private:
         friend due_handlers;

@@ -6,7 +6,8 @@
 #include <boost/asio/associated_allocator.hpp>
 #include <boost/asio/associated_cancellation_slot.hpp>
 #include <boost/asio/associated_executor.hpp>
-#include <boost/asio/post.hpp>
+#include <boost/asio/execution/executor.hpp>
+#include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/recycling_allocator.hpp>
 #include <cassert>
 #include <cstddef>
@@ -14,11 +15,15 @@
 #include <memory>
 #include <optional>
 #include <quorate/driver/calls/counted.hpp>
+#include <quorate/driver/calls/delivery.hpp>
 #include <quorate/driver/calls/due_handlers.hpp>
 #include <quorate/error_category.hpp>
 #include <tuple>
 #include <type_traits>
 #include <utility>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 namespace quorate::inline v1::driver {
 
@@ -93,13 +98,6 @@ struct cancellation {
     bool total = false;
 };
 
-/// Posts handlers that have this executor. It does not know their types, so it is compiled once for
-/// all of them.
-template <class Executor>
-void post_together(Executor const& executor, due_handlers all) {
-    boost::asio::post(executor, [all = std::move(all)]() mutable { all.call(); });
-}
-
 /// Gives the handler the arguments that the operation is completed with, as they are.
 struct pass_through {
     template <class... Args>
@@ -118,10 +116,18 @@ auto allocator_of(Handler const& handler) {
     else return boost::asio::get_associated_allocator(handler);
 }
 
+/// Counts as work of a handler's executor, which may be an old one such as `io_context::strand`.
+template <class Executor>
+auto work_of(Executor const& executor) {
+    if constexpr (boost::asio::execution::is_executor<Executor>::value) return counted(executor);
+    else return boost::asio::executor_work_guard<Executor>{executor};
+}
+
 /// The operation of one handler type. `Map` turns the operation's arguments into the handler's.
 template <class Handler, class Executor, class Map, class... Args>
 class handler_operation final : public operation<Args...>, public due_handlers::element {
     using executor_type = boost::asio::associated_executor_t<Handler, Executor>;
+    using delivery_type = delivery_for<Handler, executor_type, Executor>;
     using allocator_type = typename std::allocator_traits<decltype(driver::allocator_of(
         std::declval<Handler>()))>::template rebind_alloc<handler_operation>;
     using traits = std::allocator_traits<allocator_type>;
@@ -133,13 +139,14 @@ public:
         auto const executor = boost::asio::get_associated_executor(handler, fallback);
         handler_operation* const memory = traits::allocate(allocator, 1);
         return operation_ptr<Args...>{::new (static_cast<void*>(memory)) handler_operation{
-            std::move(handler), executor, is_same(executor, fallback), std::move(map)}};
+            std::move(handler), executor, fallback, std::move(map)}};
     }
 
 private:
-    handler_operation(Handler handler, executor_type const& executor, bool is_at_home, Map map)
+    handler_operation(Handler handler, executor_type const& executor, Executor const& home, Map map)
         : operation<Args...>{&act},
-          due_handlers::element{functions, is_at_home},
+          due_handlers::element{functions, is_home(executor, home)},
+          delivery_{home},
           executor_{executor},
           handler_{std::move(handler)},
           map_{std::move(map)} {
@@ -148,14 +155,15 @@ private:
         // cost all threads of the context some time. They are what has a map.
         constexpr bool is_request =
             std::is_same_v<Map, pass_through> || requires { Map::is_request; };
-        if (!is_at_home || is_request) work_.emplace(counted(executor));
+        if (!is_at_home() || is_request) work_.emplace(driver::work_of(executor));
     }
     ~handler_operation() {
         if (is_due_) values_.~values_type();
     }
 
-    static bool is_same(executor_type const& a, Executor const& b) {
-        if constexpr (std::is_same_v<executor_type, Executor>) return a == b;
+    static bool is_home(executor_type const& a, Executor const& b) {
+        if constexpr (std::is_same_v<executor_type, Executor> && delivery_type::takes_groups)
+            return a == b;
         else return false;
     }
 
@@ -200,17 +208,20 @@ private:
         return held;
     }
     static void post(due_handlers::element* base, due_handlers all) {
-        post_together(static_cast<handler_operation*>(base)->executor_, std::move(all));
+        auto* const self = static_cast<handler_operation*>(base);
+        self->delivery_.post(self->executor_, std::move(all));
     }
     static bool share_executor(due_handlers::element const* a, due_handlers::element const* b) {
-        return static_cast<handler_operation const*>(a)->executor_ ==
-               static_cast<handler_operation const*>(b)->executor_;
+        return delivery_type::takes_groups &&
+               static_cast<handler_operation const*>(a)->executor_ ==
+                   static_cast<handler_operation const*>(b)->executor_;
     }
     static constexpr due_handlers::element::functions functions{&end, &post, &share_executor};
 
     bool is_due_ = false;  ///< `values_` exists
+    [[no_unique_address]] delivery_type delivery_;
     executor_type executor_;
-    std::optional<counted_executor<executor_type>> work_;
+    std::optional<decltype(driver::work_of(std::declval<executor_type>()))> work_;
     Handler handler_;
     Map map_;
     union {  // std::optional would add 35 functions to compile for each signature
@@ -226,6 +237,25 @@ operation_ptr<Args...> make_operation(Handler&& handler, Executor const& fallbac
     return type::make(std::forward<Handler>(handler), fallback, {});
 }
 
+/// An initiation that calls `begin` with an operation in place of the handler. Tokens such as
+/// `asio::cancel_after` need its executor, which a lambda lacks.
+template <class Executor, class Begin>
+struct initiate_operation {
+    using executor_type = Executor;
+    executor_type get_executor() const noexcept { return executor; }
+
+    template <class Handler, class... Args>
+    void operator()(Handler&& handler, Args&&... args) const {
+        begin(driver::make_operation<error_code>(std::forward<Handler>(handler), executor),
+              std::forward<Args>(args)...);
+    }
+
+    Executor executor;
+    Begin begin;
+};
+template <class Executor, class Begin>
+initiate_operation(Executor, Begin) -> initiate_operation<Executor, Begin>;
+
 /// The error code that a handler gets. Success is the default-constructed code, without the
 /// category of this library: so it compares equal to the success of any other library.
 inline error_code as_error_code(errc e) {
@@ -234,5 +264,7 @@ inline error_code as_error_code(errc e) {
 inline error_code as_error_code(error_code const& e) { return e ? e : error_code{}; }
 
 }  // namespace quorate::inline v1::driver
+
+#include <quorate/macros/pop.hpp>
 
 #endif
