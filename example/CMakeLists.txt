@@ -105,7 +105,7 @@ quorate_program_set(demo_servers ${demo_servers})
 quorate_program_set(servers ${demo_servers} large_store shard_server sqlite)
 
 # --- small programs -------------------------------------------------------------------------------
-foreach(name backup billing grow threads three_nodes)
+foreach(name backup billing grow member_file threads three_nodes)
     quorate_program(${name} ${name} LINK quorate::compiled)
 endforeach()
 quorate_program(counter counter WITHOUT_BASE LINK quorate::compiled)  # links as a user's does

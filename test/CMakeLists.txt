@@ -41,8 +41,9 @@ quorate_unit(quorums unit/analysis unit/bench unit/example_witness unit/quorums)
 quorate_unit(kits unit/testing)
 quorate_unit(autopilots unit/cataloging unit/piloting)
 quorate_unit(node_engines library/node/instantiation.cpp library/node/fallback.cpp
-    library/node/leases.cpp library/node/quorum_systems.cpp library/node/released.cpp
-    library/node/rolling.cpp library/node/site_loss.cpp library/node/slow_snapshots.cpp)
+    library/node/leases.cpp library/node/member_calls.cpp library/node/quorum_systems.cpp
+    library/node/released.cpp library/node/rolling.cpp library/node/site_loss.cpp
+    library/node/slow_snapshots.cpp)
 if(QUORATE_TESTS_BY_FOLDER)  # the simulated engines share most of their code
     list(APPEND elsewhere sim/engines.cpp)
     target_sources(quorate_sim PRIVATE sim/engines.cpp)
@@ -213,6 +214,7 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(group_small_states 600 "${here}/servers/groups/small_states.py"
         <group_server>)
 
+    quorate_check(member_file 120 "${here}/servers/member_file/run" <member_file>)
     quorate_check(raw_server 300 "${here}/servers/raw_server/run" <raw_server>)
     quorate_check(locks 600 "${here}/servers/locks/run" <locks> <locks_elect> <preloaded>)
     quorate_check(witness 600 "${here}/servers/witness/run"

@@ -15,8 +15,7 @@ struct counter {
 
 boost::asio::awaitable<void> count(quorate::node<counter>& node) {
     std::vector<quorate::first_member> const members{{{1}, "127.0.0.1:0"}};
-    co_await node.async_bootstrap(members, boost::asio::use_awaitable);
-    co_await node.async_wait(quorate::until::leader_known, boost::asio::use_awaitable);
+    co_await node.async_start(members, boost::asio::use_awaitable);
     int const now = co_await node.async_propose(1, boost::asio::use_awaitable);
     std::cout << "run " << now << ", on disk" << std::endl;
     co_await node.async_stop(boost::asio::use_awaitable);

@@ -1,19 +1,10 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#include <boost/asio/as_tuple.hpp>
-#include <boost/asio/co_spawn.hpp>
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/steady_timer.hpp>
-#include <boost/asio/use_awaitable.hpp>
-#include <chrono>
+#include <boost/asio/use_future.hpp>
 #include <iostream>
 #include <quorate.hpp>
-#include <stdexcept>
-#include <string>
-#include <tuple>
-#include <vector>
-
-namespace asio = boost::asio;
+#include <quorate/rule_policies.hpp>
+#include <quorate/threaded_node.hpp>
 
 struct counter {
     using command = int;
@@ -21,53 +12,25 @@ struct counter {
     int value = 0;
 };
 
-using counter_node = quorate::node<counter>;
-using member_list = std::vector<quorate::first_member>;
-constexpr auto token = asio::as_tuple(asio::use_awaitable);  // returns errors instead of throwing
-
-asio::awaitable<void> start(counter_node& node, member_list const& members, bool is_new) {
-    quorate::error_code error;
-    quorate::start_report report;
-    if (!is_new) std::tie(error, report) = co_await node.async_open(token);
-    else if (node.status().id.value != 1) std::tie(error, report) = co_await node.async_join(token);
-    else std::tie(error, report) = co_await node.async_bootstrap(members, token);
-    if (error) throw std::runtime_error(report.text);
+constexpr bool elects(quorate::votes v) { return 2 * v.count() > v.total(); }
+constexpr bool commits(quorate::votes v) {
+    return elects(v) && v.in_zone("east") >= 1 && v.in_zone("west") >= 1;
 }
 
-asio::awaitable<void> count(counter_node& node, member_list const& members, bool is_new) {
-    co_await start(node, members, is_new);
-    asio::steady_timer timer{node.get_executor()};
-    for (;;) {
-        auto const [error, now] = co_await node.async_propose(1, token);
-        auto const status = node.status();
-        std::cout << "node " << status.id.value << (status.is_leader() ? " (leader)" : "");
-        if (error) std::cout << " failed: " << quorate::message_of(error) << std::endl;
-        else std::cout << " counted " << now << std::endl;
-        timer.expires_after(std::chrono::seconds{1});
-        co_await timer.async_wait(token);
-    }
-}
+using boost::asio::use_future;
+std::vector<quorate::first_member> const members{
+    {.id = {1}, .address = "127.0.0.1:7101", .zone = "east"},
+    {.id = {2}, .address = "127.0.0.1:7102", .zone = "east"},
+    {.id = {3}, .address = "127.0.0.1:7103", .zone = "west"}};
 
-int main(int argc, char** argv) try {
-    std::vector<std::string> const args(argv + 1, argv + argc);
-    if (args.size() != 5 || (args[0] != "new" && args[0] != "open") ||
-        (args[1] != "1" && args[1] != "2" && args[1] != "3"))
-        throw std::runtime_error("usage: main new|open 1|2|3 ADDRESS ADDRESS ADDRESS");
-    member_list const members{{{1}, args[2]}, {{2}, args[3]}, {{3}, args[4]}};
-    auto const& self = members[std::stoul(args[1]) - 1];
-
-    asio::io_context context{1};
-    counter_node::options options;
-    options.id = self.id;
-    options.store.directory = "data" + args[1];
-    options.transport.listen = self.address;
-    counter_node node{context.get_executor(), options};
-    bool const is_new = args[0] == "new";
-    asio::co_spawn(context, count(node, members, is_new), [](std::exception_ptr const& e) {
-        if (e) std::rethrow_exception(e);
-    });
-    context.run();
-} catch (std::exception const& e) {
-    std::cerr << e.what() << std::endl;
-    return 1;
+int main(int argc, char** argv) {
+    quorate::node_options<quorate::rule_policies> options;
+    options.id = {argc == 2 ? std::stoul(argv[1]) : 0};
+    options.store.directory = "data" + std::to_string(options.id.value);
+    options.rule = {commits, elects};
+    quorate::threaded_node<counter, quorate::rule_policies> node{options};
+    node.async_start(members, use_future).get();
+    node.async_wait(quorate::until::serving, use_future).get();
+    std::cout << node.async_propose(1, use_future).get() << std::endl;
+    node.async_wait(quorate::until::stopped, use_future).get();
 }

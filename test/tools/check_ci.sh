@@ -50,6 +50,7 @@ check_code() { # the first lines of each script say what it checks
 queue_checks() {
     later compiling python3 test/tools/lint.py
     later measure_echo_server
+    later compiling test/compile/tutorial/run readme
     later test/compile/budget/run
     later measure_echo_server
     later test/spec/run

@@ -144,7 +144,7 @@ class Reference(unittest.TestCase):
 
     def test_defaults_of_options(self) -> None:
         page = reference.page("quorate/node/options.hpp")
-        for name, default in ("leader_wait", "0"), ("entry_bytes_max", "16 MiB"):
+        for name, default in ("leader_wait", "5 s"), ("entry_bytes_max", "16 MiB"):
             self.assertIn(f"(#{name}) | {default} |", page)
 
     def test_a_parameter_is_no_link(self) -> None:

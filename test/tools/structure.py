@@ -159,7 +159,8 @@ PARTS = {
                               "node/quorum_of.hpp node/rule.hpp node/start.hpp node/until.hpp",
                               f"{MEMBERSHIP} {COMMON} core status {POLICIES}"),
          # Every file that uses a node compiles this, so it does not know the engine.
-         "calls": Layer("driver/calls/ driver/machine/ driver/rule_keeper.hpp", CALLS),
+         "calls": Layer("driver/calls/ driver/machine/ driver/rule_keeper.hpp "
+                        "piloting/rule_follower.hpp", CALLS),
          "driver": Layer("driver/", f"{CALLS} core driver_steps"),
          "node": Layer("admission.hpp node.hpp rule_policies.hpp rules_src.hpp src.hpp node/",
                        f"{NODE} core clocks machines"),
@@ -216,7 +217,8 @@ PARTS = {
         asserts="cataloging/"),
     "client": Part(
         "calls a service", "client.hpp",
-        {"client": Layer("client*.hpp service/client/ service/text/ service/machine/interface.hpp "
+        {"client": Layer("client*.hpp parse_members.hpp service/client/ service/text/ "
+                         "service/machine/interface.hpp "
                          "service/port/any_tls.hpp service/port/client_stream.hpp "
                          "service/port/tls_functions.hpp service/stream/frames.hpp "
                          "service/stream/messages.hpp service/stream/read_mode.hpp",

@@ -18,6 +18,7 @@
 #include <quorate/driver/calls/requests.hpp>
 #include <quorate/driver/completed_options.hpp>
 #include <quorate/driver/context_link.hpp>
+#include <quorate/driver/edit_decision.hpp>
 #include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/inbox.hpp>
 #include <quorate/driver/machine/machine.hpp>
@@ -449,6 +450,12 @@ QUORATE_OF_ENGINE void engine<Policies>::ask(requests::transfer r) {
 template <class Policies>
 QUORATE_OF_ENGINE void engine<Policies>::ask(requests::change<quorum> r) {
     running(*this).ask(std::move(r));
+}
+template <class Policies>
+QUORATE_OF_ENGINE void engine<Policies>::ask(requests::edit r) {
+    requests::change<quorum> change{.wanted = {}, .op = std::move(r.op), .id = r.id};
+    change.call.get_or_make() = {std::move(r.what), &decide_edit<typename Policies::terms, quorum>};
+    ask(std::move(change));
 }
 template <class Policies>
 QUORATE_OF_ENGINE void engine<Policies>::ask(requests::report<quorum> r) {

@@ -61,7 +61,7 @@ struct founding_list {
         return {errc::configuration_invalid,
                 "membership change: servers outside the list of first members would be a quorum, "
                 "so the listed ones could found a second cluster with empty disks; first restart "
-                "each server with --found " +
+                "each server with this longer list, in async_start or as --found " +
                     longer};
     }
 

@@ -101,12 +101,13 @@ struct node_options {
     /// time a change looks for the stores of new members. Positive. Too short: slow writes end as
     /// unknown. Too long: callers wait although the leader is gone.
     duration forward_timeout = std::chrono::seconds{5};
-    /// A write or read that finds no leader waits for one for so long, as in an election, and then
-    /// ends with `no_leader`, certainly not executed. 0: it does not wait. Whatever the value, it
-    /// may wait for two election timeouts if the leader has just died, and for one if a new leader
-    /// cannot be reached yet. What waits counts against the bounds above, and can be cancelled. A
-    /// write that may have been executed is never tried again.
-    duration leader_wait{};
+    /// How long a write or read waits for a leader, also for a new cluster's first one. It then
+    /// fails with `no_leader`, and was not executed. The default covers an ordinary election, so
+    /// raise it with `core.election_timeout`; with 0, a call does not wait for one. Whatever the
+    /// value, a call may wait for two election timeouts if the leader has just died, and for one if
+    /// a new leader cannot be reached yet. Waiting calls count against the bounds on calls in
+    /// flight, and can be cancelled. A write that may have been executed is never sent again.
+    duration leader_wait = std::chrono::seconds{5};
     /// Where nodes may be, beside the address that the configuration has, as "host:port". For a
     /// cluster whose members have moved: without a leader it cannot change its configuration.
     std::map<node_id, std::string> addresses{};

@@ -109,6 +109,7 @@ struct assembly {
             o.machine = sim::executor{world, p, executor::kind::cpu, on.machine_latency};
         on.clock = o.clock;
         o.witness = on.runs_witness;
+        o.leader_wait = {};  // the simulated clients repeat their calls
         o.snapshot_log_bytes = options.snapshot_log_bytes;
         o.snapshot_receivers_max = 1;  // so that others wait for their turn
         o.forward_timeout = options.forward_timeout;

@@ -313,6 +313,7 @@ public:
         o.transport.hub = &c.hub;
         o.transport.listen = address(id);
         o.clock = c.clock;
+        o.leader_wait = {};
         o.entropy.next = id * 1000 + ++c.starts_;
         return o;
     }

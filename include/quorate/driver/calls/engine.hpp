@@ -72,6 +72,7 @@ public:
     QUORATE_OF_ENGINE void ask(requests::start<quorum> r);
     QUORATE_OF_ENGINE void ask(requests::transfer r);
     QUORATE_OF_ENGINE void ask(requests::change<quorum> r);
+    QUORATE_OF_ENGINE void ask(requests::edit r);
     QUORATE_OF_ENGINE void ask(requests::report<quorum> r);
     QUORATE_OF_ENGINE void ask(requests::snapshot r);
     QUORATE_OF_ENGINE void ask(requests::lend r);

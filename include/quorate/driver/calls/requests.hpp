@@ -9,6 +9,7 @@
 #include <quorate/cluster_time.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/calls/compaction_need.hpp>
+#include <quorate/driver/calls/member_request.hpp>
 #include <quorate/driver/calls/operation.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/error_category.hpp>
@@ -16,6 +17,7 @@
 #include <quorate/fwd.hpp>
 #include <quorate/membership/era.hpp>
 #include <quorate/node/autopilot_status.hpp>
+#include <quorate/node/rule.hpp>
 #include <quorate/node/start.hpp>
 #include <quorate/node/until.hpp>
 #include <quorate/peer_identity.hpp>
@@ -103,8 +105,26 @@ struct autopilot_tick {
 };
 using tick_operation = operation_ptr<error_code, autopilot_tick>;
 
-/// `automatic` is `autopilot::async_start`.
-enum class start_call : std::uint8_t { bootstrap, join, open, automatic };
+/// `automatic` is `autopilot::async_start`. `any` is `node::async_start`, which the conductor turns
+/// into one of the others.
+enum class start_call : std::uint8_t { bootstrap, join, open, automatic, any };
+
+/// What the leader does about a `member_request`.
+template <class Quorum>
+struct edit_decision {
+    failure result{};  ///< with `errc::ok`, its text is a note for the caller
+    std::optional<wanted_membership<Quorum>> wanted{};  ///< nothing: the call ends with `result`
+    node_id zone_of{};      ///< only ask this node for its zone, and then decide again
+    bool may_pass = false;  ///< the failure may be gone in a moment
+};
+/// A `member_request`, and the function that decides it. The engine sets that, so only a program
+/// that makes such calls compiles it.
+template <class Quorum>
+struct member_call {
+    member_request request;
+    edit_decision<Quorum> (*decide)(member_request const&, membership_report<Quorum> const&,
+                                    ruling::shared_rule<Quorum> const&) = nullptr;
+};
 
 /// What the list and the quorum system of a start mean.
 struct start_terms {
@@ -140,6 +160,13 @@ struct change {
     node_id zone_of{};
     bool falls_back = false;  ///< only `wanted.quorum` counts; see node::async_fall_back
     bool is_repair = false;   ///< an autopilot has decided it
+    change_operation op{};
+    std::uint64_t id = 0;
+    core::on_demand<member_call<Quorum>> call{};  ///< if there is one, it gives `wanted`
+};
+/// The engine passes it on as a `change`.
+struct edit {
+    member_request what;
     change_operation op{};
     std::uint64_t id = 0;
 };

@@ -65,8 +65,7 @@ public:
         auto const now = pump_.now();
         // Nodes at new addresses are asked who they are for so long.
         auto const give_up = now + options_.forward_timeout;
-        changes_.change(std::move(r.wanted), std::move(r.op), r.id, now, give_up, r.zone_of,
-                        r.is_repair);
+        changes_.change(r, now, give_up);
     }
     void on(requests::report<quorum>& r, error_code const& why_not) {
         bool const knows = !why_not && pump_.raft()->configuration();

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <quorate/analysis/analyze.hpp>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/driver/edit_decision.hpp>
 #include <quorate/driver/rule_keeper.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -29,80 +30,6 @@
 
 /// Decides what a request to change the membership leads to. Pure.
 namespace quorate::inline v1::service {
-
-template <class Quorum>
-std::string decider_text(membership::configuration<Quorum> const& c) {
-    auto const now = membership::rule_text(c.current);
-    return c.joint ? now + " and " + membership::rule_text(*c.target) : now;
-}
-
-/// The voters that are down, if the step has no quorum without them; otherwise empty. A new member
-/// counts as up, since the change does not begin without its answer.
-template <class Quorum>
-std::vector<node_id> missed_in(membership::configuration<Quorum> const& step,
-                               membership_report<Quorum> const& now, bool unknown_is_down) {
-    membership::deciders const rule{step};
-    slot_set down;
-    std::vector<node_id> missed;
-    std::size_t slot = 0;
-    for (auto who : rule.voters().nodes()) {
-        auto const at =
-            std::ranges::find(now.members, who, [](auto const& m) { return m.what.who; });
-        if (at != now.members.end() && (unknown_is_down ? at->reachable != reachability::yes
-                                                        : at->reachable == reachability::no)) {
-            down.insert(slot);
-            missed.push_back(who.id);
-        }
-        ++slot;
-    }
-    if (survives(rule, down)) missed.clear();
-    return missed;
-}
-
-/// Why the members that answer would not be a quorum in some step of a plan.
-struct missed_members {
-    std::string text{};  ///< empty if they would
-    /// The missed members are new to the leader, which soon knows whether they answer.
-    bool may_come = false;
-};
-
-/// Checks the steps against what the leader knows of the members. Finds nothing at a follower.
-template <class Quorum>
-missed_members missed_by(membership_report<Quorum> const& now,
-                         membership::plan<Quorum> const& plan) {
-    if (!now.leads) return {};
-    // Members that are known to be down are named first.
-    for (bool const may_come : {false, true})
-        for (auto const& step : plan.steps) {
-            auto const missed = missed_in(step, now, may_come);
-            if (missed.empty()) continue;
-            bool const is_one = missed.size() == 1;
-            std::string text = is_one ? "node " : "nodes ";
-            for (auto id : missed)
-                text += (id == missed.front() ? "" : ", ") + std::to_string(id.value);
-            if (may_come) text += is_one ? " has not answered yet" : " have not answered yet";
-            else text += is_one ? " does not answer" : " do not answer";
-            text += is_one ? ": without it, " : ": without them, ";
-            return {text + decider_text(step) + " has no quorum", may_come};
-        }
-    return {};
-}
-
-/// Whether the cluster is exposed, and the plan takes the vote from every server that has the
-/// newest committed entry. The change itself would wait for a copy, but an operator who has asked
-/// for it is about to stop these servers.
-template <class Quorum>
-bool drops_newest_copies(membership_report<Quorum> const& now,
-                         membership::plan<Quorum> const& plan) {
-    if (!now.exposed_for || plan.steps.empty()) return false;
-    for (auto const& m : now.members)
-        if (!is_witness(m.what.who.store) && now.commit <= m.match &&
-            m.reachable == reachability::yes && plan.steps.back().is_voter(m.what.who))
-            return false;
-    return true;
-}
-inline constexpr char const* dropped_copies_text =
-    "the cluster is exposed, and no server that would still vote has the newest writes";
 
 /// A change that the node is to be asked for.
 template <class Quorum>
@@ -152,10 +79,10 @@ std::string plan_text(membership_report<Quorum> const& now, membership::plan<Quo
     if (!plan.steps.empty())
         text += zone_losses_text("afterwards", plan.steps.back(), zones, has_sequential_terms);
     if (!note.empty()) text += note + "\n";
-    if (auto const risk = missed_by(now, plan).text; !risk.empty())
+    if (auto const risk = driver::missed_by(now, plan).text; !risk.empty())
         text += "WARNING: " + risk + "\n";
-    if (drops_newest_copies(now, plan))
-        text.append("WARNING: ").append(dropped_copies_text) += "\n";
+    if (driver::drops_newest_copies(now, plan))
+        text.append("WARNING: ").append(driver::dropped_copies_text) += "\n";
     else if (now.exposed_for)
         text += "WARNING: the cluster is exposed, so it now survives fewer failures than shown\n";
     for (auto const& m : now.members) {
@@ -197,10 +124,7 @@ std::variant<cluster_answer, approved_change<Quorum>> decide_change(
                               edit.note()};
     if (edit.needs_zone()) return approved_change<Quorum>{edit.wanted(), {}, {}, r.id};
 
-    auto const plan = membership::make_adjusted_plan<Terms>(now, edit.wanted(), [&](auto& next) {
-        return driver::keep_rule(program.rule, now.configuration.current, next,
-                                 *edit.wanted().source);
-    });
+    auto const plan = driver::plan_of<Terms>(now, edit.wanted(), program.rule);
     auto const* const steps = std::get_if<0>(&plan);
     if (r.plan && steps)
         return cluster_answer{
@@ -211,16 +135,11 @@ std::variant<cluster_answer, approved_change<Quorum>> decide_change(
         return cluster_answer{answer_kind::refused, bad.code, bad.text};
     }
     // Without steps, the node refuses the change and says why.
-    if (auto const risk = steps && !r.force ? missed_by(now, *steps) : missed_members{};
+    if (auto const risk = steps && !r.force
+                              ? driver::risk_of(now, *steps, ", or repeat the change with 'force'")
+                              : driver::missed_members{};
         !risk.text.empty())
-        return cluster_answer{refusal(risk.may_come), errc::configuration_invalid,
-                              risk.text +
-                                  ", so nothing was done; start the missing nodes, or repeat the "
-                                  "change with 'force'"};
-    if (steps && !r.force && drops_newest_copies(now, *steps))
-        return cluster_answer{answer_kind::try_again, errc::configuration_invalid,
-                              std::string{dropped_copies_text} +
-                                  ", so nothing was done; try again when it is protected"};
+        return cluster_answer{refusal(risk.may_come), errc::configuration_invalid, risk.text};
     return approved_change<Quorum>{edit.wanted(), edit.note(), edit.newcomer()};
 }
 

@@ -74,6 +74,7 @@ node_options<Policies> node_options_of(process_options const& o, peer_place cons
     if constexpr (requires { n.store.segment_bytes; })
         if (o.witness) n.store.segment_bytes = 1U << 20U;
     n.disk = disk;
+    n.leader_wait = {};  // the program's port decides how long its requests wait
     n.nobody_else = o.nobody_else;
     n.import_from = o.import_from;
     n.replace_data = o.replace_data;

@@ -34,6 +34,7 @@ struct policies : default_policies {
 
 node_options<policies> room_for_two_reads() {
     node_options<policies> options;
+    options.leader_wait = {};
     options.reads_max = 2;
     return options;
 }

@@ -94,8 +94,8 @@ BOOST_AUTO_TEST_CASE(a_change_after_which_those_who_answer_do_not_decide_is_a_ri
     auto const risk = [&](std::vector<quorate::node_id> const& voters) {
         auto wanted = r.wanted();
         wanted.quorum = quorate::majority{voters};
-        auto const found =
-            service::missed_by(r, std::get<0>(quorate::membership::make_plan<terms>(r, wanted)));
+        auto const found = quorate::driver::missed_by(
+            r, std::get<0>(quorate::membership::make_plan<terms>(r, wanted)));
         may_come = found.may_come;
         return found.text;
     };
@@ -119,7 +119,8 @@ BOOST_AUTO_TEST_CASE(a_change_after_which_those_who_answer_do_not_decide_is_a_ri
     auto wanted = r.wanted();
     wanted.members[0].priority = 2;
     auto const both =
-        service::missed_by(r, std::get<0>(quorate::membership::make_plan<terms>(r, wanted))).text;
+        quorate::driver::missed_by(r, std::get<0>(quorate::membership::make_plan<terms>(r, wanted)))
+            .text;
     BOOST_TEST(both.starts_with(
                    "nodes 2, 3 do not answer: without them, majority of (1,2,3) has no quorum"),
                both);
