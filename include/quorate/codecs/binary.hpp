@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <bit>
-#include <boost/pfr/core.hpp>
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
@@ -15,6 +14,7 @@
 #include <quorate/codecs/encode_equally.hpp>
 #include <quorate/codecs/encoding_buffer.hpp>
 #include <quorate/codecs/field_filter.hpp>
+#include <quorate/codecs/fields.hpp>
 #include <quorate/codecs/kinds.hpp>
 #include <quorate/codecs/little_endian.hpp>
 #include <quorate/codecs/obstacles.hpp>
@@ -63,7 +63,7 @@ template <class T, class F>
 void with_parts(T& value, F f) {
     if constexpr (codable_aggregate<std::remove_const_t<T>>)
         [&]<std::size_t... I>(std::index_sequence<I...>) {
-            f(boost::pfr::get<I>(value)...);
+            f(codecs::field_at<I>(value)...);
         }(std::make_index_sequence<shape<std::remove_const_t<T>>::parts::size>{});
     else std::apply(f, value);
 }

@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <array>
 #include <bit>
-#include <boost/pfr/core.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/encoding_buffer.hpp>
 #include <quorate/codecs/field_filter.hpp>
+#include <quorate/codecs/fields.hpp>
 #include <quorate/codecs/kinds.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <tuple>
@@ -26,7 +26,7 @@ namespace quorate::inline v1::codecs {
 
 template <std::size_t Index, class T>
 auto const& part_at(T const& product) {
-    if constexpr (codable_aggregate<T>) return boost::pfr::get<Index>(product);
+    if constexpr (codable_aggregate<T>) return codecs::field_at<Index>(product);
     else return std::get<Index>(product);
 }
 

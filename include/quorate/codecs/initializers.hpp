@@ -3,11 +3,11 @@
 #ifndef QUORATE_CODECS_INITIALIZERS_HPP
 #define QUORATE_CODECS_INITIALIZERS_HPP
 
-#include <boost/pfr/core.hpp>
 #include <cstddef>
 #include <memory>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
+#include <quorate/codecs/fields.hpp>
 #include <quorate/codecs/names.hpp>
 #include <string>
 #include <utility>
@@ -25,10 +25,10 @@ concept has_since_field = codable<T> && (1 < contents_of<T>.newest_field);
 
 template <class Struct, std::size_t Index>
 std::string name_if_initialized() {
-    using field = boost::pfr::tuple_element_t<Index, Struct>;
+    using field = field_type<Index, Struct>;
     if constexpr (shape<field>::is == kind::since)
         if (auto const made = std::make_unique<Struct>();
-            !codecs::is_default(*boost::pfr::get<Index>(*made)))
+            !codecs::is_default(*codecs::field_at<Index>(*made)))
             return codecs::concat(
                 {stored_type_name<Struct>.view(), ".", stored_field_name<Struct, Index>.view()});
     return {};

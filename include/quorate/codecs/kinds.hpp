@@ -4,7 +4,6 @@
 #define QUORATE_CODECS_KINDS_HPP
 
 #include <array>
-#include <boost/pfr/core.hpp>
 #include <chrono>
 #include <concepts>
 #include <cstddef>
@@ -15,6 +14,7 @@
 #include <optional>
 #include <quorate/codecs/added_fields.hpp>
 #include <quorate/codecs/field_filter.hpp>
+#include <quorate/codecs/fields.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/since.hpp>
@@ -204,11 +204,12 @@ class recorder;
 template <class T, class Indices>
 struct fields_of;
 template <class T, std::size_t... I>
-struct fields_of<T, std::index_sequence<I...>>
-    : shape_of<kind::product, 0, boost::pfr::tuple_element_t<I, T>...> {};
+struct fields_of<T, std::index_sequence<I...>> : shape_of<kind::product, 0, field_type<I, T>...> {};
 
 template <codable_aggregate T>
-struct shape<T> : fields_of<T, std::make_index_sequence<boost::pfr::tuple_size_v<T>>> {};
+struct shape<T> : std::conditional_t<(field_count<T> <= fields_max),
+                                     fields_of<T, std::make_index_sequence<field_count<T>>>,
+                                     shape_of<kind::none, 0>> {};
 
 }  // namespace quorate::inline v1::codecs
 

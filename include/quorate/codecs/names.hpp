@@ -4,10 +4,10 @@
 #define QUORATE_CODECS_NAMES_HPP
 
 #include <array>
-#include <boost/pfr/core.hpp>
 #include <concepts>
 #include <cstddef>
 #include <memory>
+#include <quorate/codecs/fields.hpp>
 #include <string_view>
 #include <type_traits>
 
@@ -100,11 +100,11 @@ struct field_address {
 template <class T, std::size_t Index>
 consteval std::string_view find_field_name() {
     constexpr auto* address =
-        std::addressof(boost::pfr::get<Index>(unconstructed_instance<T>.object));
+        std::addressof(codecs::field_at<Index>(unconstructed_instance<T>.object));
 #if defined(_MSC_VER) && !defined(__clang__)
     return last_identifier(signature_with_field<T, address>());
 #else
-    using field = boost::pfr::tuple_element_t<Index, T>;
+    using field = field_type<Index, T>;
     return last_identifier(signature_with_field<T, field_address<field>{address}>());
 #endif
 }

@@ -31,7 +31,8 @@ enum class obstacle : std::uint8_t {
     unordered,
     view,
     since_outside_struct,
-    since_in_key
+    since_in_key,
+    too_many_fields
 };
 
 template <class T>
@@ -49,6 +50,7 @@ constexpr obstacle why_unsupported() {
     else if constexpr (view_type<T>) return obstacle::view;
     else if constexpr (std::is_aggregate_v<T> && !std::is_move_assignable_v<T>)
         return obstacle::constant;
+    else if constexpr (codable_aggregate<T>) return obstacle::too_many_fields;
     else return obstacle::unsupported;
 }
 
@@ -206,6 +208,10 @@ struct report {
                   "quorate codec: the field shown as field<struct, position from 0, type> cannot "
                   "be encoded: its key has a since<> field, so earlier releases would merge "
                   "different keys; put the new field into a map's value");
+    static_assert(not_because<Field, obstacle::too_many_fields>,
+                  "quorate codec: the field shown as field<struct, position from 0, type> cannot "
+                  "be encoded: it has more than 100 fields (200 since Boost 1.87), or a C array; "
+                  "group fields into nested structs, and use std::array");
     static constexpr bool made = true;
 };
 
