@@ -48,8 +48,9 @@ int serve(int argc, char** argv, serve_options<M, Choice> options = {}) {
 /// The same with `machine` as the state before the first command; see the constructors of `node`.
 template <class M, class Choice = serve_policies, std::same_as<M> Machine>
 int serve(int argc, char** argv, Machine machine, serve_options<M, Choice> options = {}) {
-    return service::serve_with(argc, argv, std::move(options),
-                               [&](auto const&) { return sessions<M>{std::move(machine)}; });
+    return service::serve_with(argc, argv, std::move(options), [&](auto const&) {
+        return sessions<M>{std::in_place, [&] { return std::move(machine); }};
+    });
 }
 
 /// The same with machines from `factory(service::process_options const&)`, which sees the flags,
@@ -60,7 +61,9 @@ template <class M, class Choice = serve_policies, class Factory>
     requires std::is_invocable_r_v<M, Factory const&, service::process_options const&>
 int serve(int argc, char** argv, Factory factory, serve_options<M, Choice> options = {}) {
     auto const make = [&factory](service::process_options const& flags) {
-        return [&factory, flags] { return sessions<M>{std::as_const(factory)(flags)}; };
+        return [&factory, flags] {
+            return sessions<M>{std::in_place, [&]() -> M { return std::as_const(factory)(flags); }};
+        };
     };
     return service::serve_with(argc, argv, std::move(options), make);
 }

@@ -35,8 +35,10 @@ public:
     /// Starts the thread and makes an idle node. `machine` is optional: the initial state or a
     /// factory, as for `node`. Throws std::system_error if the thread cannot be started.
     template <class... MachineOrFactory>
-    explicit threaded_node(typename node<Machine, Policies>::options o, MachineOrFactory... machine)
-        : node<Machine, Policies>{thread_executor(), std::move(o), std::move(machine)...} {
+    explicit threaded_node(typename node<Machine, Policies>::options o,
+                           MachineOrFactory&&... machine)
+        : node<Machine, Policies>{thread_executor(), std::move(o),
+                                  std::forward<MachineOrFactory>(machine)...} {
         node<Machine, Policies> const& base = *this;
         driver::engine_access::of(base)->keep_alive(share_context());
     }

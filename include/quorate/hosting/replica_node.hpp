@@ -87,7 +87,7 @@ public:
     static replica_maker<Policies> maker_with_info(replica_machine_maker<Machine> make) {
         auto prepare = [shared = std::make_shared<replica_machine_maker<Machine> const>(
                             std::move(make))](replica_info const& r) -> prepared_machine {
-            auto first = std::make_shared<std::optional<Machine>>((*shared)(r));
+            auto first = make_on_heap(*shared, r);
             if (!*first) return {};
             return [factory = machine_factory{shared, r.group, std::move(first)}]() mutable {
                 return driver::hosted_machine::host_from<Machine>(std::move(factory));
@@ -113,13 +113,19 @@ private:
         std::shared_ptr<std::optional<Machine>> first;
 
         Machine operator()() {
-            auto machine = first ? std::move(*std::exchange(first, {})) : (*make)({group});
-            if (!machine)
+            auto const machine = first ? std::exchange(first, {}) : make_on_heap(*make, {group});
+            if (!*machine)
                 boost::throw_exception(
                     std::runtime_error{"the program declined to run this group"});
-            return std::move(*machine);
+            return std::move(**machine);
         }
     };
+
+    /// `std::make_shared` would take the machine through the stack.
+    static std::shared_ptr<std::optional<Machine>> make_on_heap(
+        replica_machine_maker<Machine> const& make, replica_info const& r) {
+        return std::shared_ptr<std::optional<Machine>>{new std::optional<Machine>(make(r))};
+    }
 
     static std::shared_ptr<base> adopt(typename base::engine_type::pointer engine) {
         return std::make_shared<replica_of>(

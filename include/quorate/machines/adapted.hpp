@@ -169,6 +169,9 @@ public:
         requires requires { M{}; }
     = default;
     explicit adapted(M machine) : machine_(std::move(machine)) {}
+    /// Constructs the machine in place from `make()`, so that a large one needs no stack.
+    template <class Make>
+    adapted(std::in_place_t, Make&& make) : machine_(make()) {}
 
     M const& machine() const { return machine_; }
     /// The release of the cluster after the last command.
@@ -306,7 +309,7 @@ public:
     adapted fresh() const
         requires requires(M const& m) { m.fresh(); }
     {
-        return adapted{machines::renewal<M>::of(machine_)};
+        return adapted{std::in_place, [this] { return machines::renewal<M>::of(machine_); }};
     }
     void commit(machine_position const& to, [[maybe_unused]] std::uint64_t payload_bytes = 0)
         requires durable_machine<M>
@@ -507,6 +510,13 @@ concept plain_machine = is_adapted<M> || wrapping_machine<M> ||
 template <class M>
 using plain_form = std::conditional_t<plain_machine<M>, M, adapted<M>>;
 
+/// The plain form of the `M` that `make()` returns, constructed in place.
+template <class M, class Make>
+plain_form<M> make_plain(Make&& make) {
+    if constexpr (plain_machine<M>) return make();
+    else return adapted<M>{std::in_place, make};
+}
+
 /// The `M` in its plain form.
 template <class M>
 M const& machine_in(plain_form<M> const& plain) {
@@ -544,7 +554,7 @@ struct renewal<adapted<M>> {
     static constexpr bool is_possible = renewal<M>::is_possible;
 
     static adapted<M> of(adapted<M> const& initial) {
-        return adapted<M>{renewal<M>::of(initial.machine())};
+        return adapted<M>{std::in_place, [&] { return renewal<M>::of(initial.machine()); }};
     }
 };
 

@@ -420,6 +420,9 @@ public:
         requires requires { M{}; }
     = default;
     explicit sessions(M machine) : machine_{std::move(machine)} {}
+    /// Constructs the machine in place from `make()`, so that a large one needs no stack.
+    template <class Make>
+    sessions(std::in_place_t, Make&& make) : machine_(machines::make_plain<M>(make)) {}
 
     M const& machine() const { return machines::machine_in<M>(machine_); }
     wrapped const& wrapped_machine() const { return machine_; }
@@ -474,7 +477,7 @@ public:
     sessions fresh() const
         requires requires(M const& m) { m.fresh(); }
     {
-        return sessions{machine().fresh()};
+        return sessions{std::in_place, [this] { return machines::renewal<M>::of(machine()); }};
     }
 
     /// The sessions that changed are a part of the machine's transaction
@@ -664,7 +667,7 @@ struct renewal<sessions<M>> {
     static constexpr bool is_possible = renewal<M>::is_possible;
 
     static sessions<M> of(sessions<M> const& initial) {
-        return sessions<M>{renewal<M>::of(initial.machine())};
+        return sessions<M>{std::in_place, [&] { return renewal<M>::of(initial.machine()); }};
     }
 };
 

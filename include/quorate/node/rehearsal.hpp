@@ -84,7 +84,7 @@ inline comparison compare(std::span<rehearsal::step const> a, std::span<rehearsa
 
 template <class Machine>
 driver::hosted_machine host(std::nullptr_t) {
-    return driver::hosted_machine::host(Machine{});
+    return driver::hosted_machine::host_default<Machine>();
 }
 template <class Machine, machine_factory<Machine> Factory>
 driver::hosted_machine host(Factory& factory) {

@@ -198,7 +198,7 @@ public:
         void (*renew)(void* self, Machine&) = nullptr;
     };
 
-    explicit applier(Machine machine, renewer fresh = {})
+    explicit applier(Machine&& machine, renewer fresh = {})
         : machine_{std::move(machine)}, fresh_{fresh} {}
 
     Machine& machine() { return machine_; }

@@ -46,6 +46,14 @@ struct frozen_state<Machine> {
     std::optional<std::remove_cvref_t<decltype(std::declval<Machine const&>().freeze())>> value;
 };
 
+/// The plain form of the `Machine` that `make()` returns. A machine may be larger than a thread's
+/// stack, so the driver has no local variable, parameter or temporary of its type.
+template <class Machine, class Make>
+auto make_on_heap(Make& make) {
+    using plain = machines::plain_form<Machine>;
+    return std::unique_ptr<plain>{new plain(machines::make_plain<Machine>(make))};
+}
+
 /// The factory of a node that was given none.
 template <class Machine>
 class renewing_factory {
@@ -83,7 +91,7 @@ class machine_room {
     using own = machines::unwrapped_type<Machine>;
 
 public:
-    machine_room(Machine m, Factory factory)
+    machine_room(Machine&& m, Factory factory)
         : factory_(std::move(factory)),
           at_work_{std::move(m), {this, is_in_place ? nullptr : &renew_in_place}} {}
 
@@ -201,7 +209,7 @@ public:
     /// The loaded machine goes to work. The other one stands beside it now, until `discard`: to
     /// destroy a large state takes long.
     void replace() {
-        if constexpr (!is_in_place) std::swap(at_work_.machine(), *beside_);
+        if constexpr (!is_in_place) swap_on_heap(at_work_.machine(), *beside_);
     }
     void discard() { beside_.reset(); }
     void use_level(std::uint32_t level) { driver::use_level(at_work_.machine(), level); }
@@ -214,9 +222,15 @@ private:
         if constexpr (is_in_place) return nullptr;
         else return std::unique_ptr<Machine>{new Machine(factory_())};
     }
+    static void swap_on_heap(Machine& a, Machine& b) {
+        auto const old = std::make_unique<Machine>(std::move(a));
+        a = std::move(b);
+        b = std::move(*old);
+    }
     /// The old machine is destroyed at once, so that there are never two states in memory.
     static void renew_in_place(void* room, Machine& machine) {
-        if (auto const fresh = static_cast<machine_room*>(room)->make()) std::swap(machine, *fresh);
+        if (auto const fresh = static_cast<machine_room*>(room)->make())
+            swap_on_heap(machine, *fresh);
     }
 
     std::mutex factory_guard_;  ///< a save, a transfer and an upgrade may each need a machine
@@ -242,33 +256,32 @@ struct hosts_clock {
 class hosted_machine {
 public:
     /// For a machine that the program has constructed, and that may differ from a default one.
-    template <class Machine>
-    static hosted_machine host_given(Machine machine) {
+    template <class Machine, class Given>
+    static hosted_machine host_given(Given&& machine) {
         static_assert(machines::renewal<Machine>::keeps_settings || in_place_machine<Machine>,
                       "state_machine: a snapshot is loaded into a fresh machine, which would lack "
                       "the settings of the one that is passed here; give it M fresh() const, or "
                       "pass a factory");
-        return host(std::move(machine));
+        return host_first<Machine>([&]() -> Machine { return std::forward<Given>(machine); });
+    }
+    template <class Machine>
+    static hosted_machine host_default() {
+        return host_first<Machine>([] { return Machine{}; });
     }
     template <class Machine>
     static hosted_machine host(Machine machine) {
-        if constexpr (machines::plain_machine<Machine> && in_place_machine<Machine>) {
-            return host_with(std::move(machine), no_factory{});
-        } else if constexpr (machines::plain_machine<Machine>) {
-            renewing_factory<Machine> factory{machine};
-            return host_with(std::move(machine), std::move(factory));
-        } else return host(adapted<Machine>{std::move(machine)});
+        return host_first<Machine>([&]() -> Machine { return std::move(machine); });
     }
     /// Two durable machines must not share their storage, so only the first is from the factory.
     template <class Machine, class Factory>
     static hosted_machine host_from(Factory factory) {
-        if constexpr (durable_machine<Machine> || in_place_machine<Machine>) return host(factory());
-        else if constexpr (!machines::plain_machine<Machine>)
-            return host_from<adapted<Machine>>(
-                [make = std::move(factory)]() mutable { return adapted<Machine>{make()}; });
-        else {
-            Machine first = factory();
-            return host_with(std::move(first), std::move(factory));
+        if constexpr (durable_machine<Machine> || in_place_machine<Machine>) {
+            return host_first<Machine>(factory);
+        } else {
+            auto first = driver::make_on_heap<Machine>(factory);
+            return host_with(std::move(first), [make = std::move(factory)]() mutable {
+                return machines::make_plain<Machine>(make);
+            });
         }
     }
 
@@ -472,8 +485,20 @@ private:
     };
     hosted_machine(void* room, functions const& table)
         : room_{room, table.destroy}, call_{&table}, has_database_{table.traits.is_durable} {}
+    /// Only the first machine is from `make()`; later ones are renewed from it.
+    template <class Machine, class Make>
+    static hosted_machine host_first(Make&& make) {
+        using plain = machines::plain_form<Machine>;
+        auto first = driver::make_on_heap<Machine>(make);
+        if constexpr (in_place_machine<plain>) {
+            return host_with(std::move(first), no_factory{});
+        } else {
+            renewing_factory<plain> factory{*first};
+            return host_with(std::move(first), std::move(factory));
+        }
+    }
     template <class Machine, class Factory>
-    static hosted_machine host_with(Machine machine, Factory factory) {
+    static hosted_machine host_with(std::unique_ptr<Machine> machine, Factory factory) {
         using room = machine_room<Machine, Factory>;
         static constexpr functions table{
             .traits = traits_of<Machine>(),
@@ -519,7 +544,7 @@ private:
                 [](void* r, bool of_loaded) {
                     return static_cast<room*>(r)->state_digest(of_loaded);
                 }};
-        return hosted_machine{new room{std::move(machine), std::move(factory)}, table};
+        return hosted_machine{new room{std::move(*machine), std::move(factory)}, table};
     }
 
     std::unique_ptr<void, void (*)(void*)> room_;

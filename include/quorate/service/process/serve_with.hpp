@@ -26,7 +26,7 @@ int serve_with(int argc, char** argv, serve_options<M, Choice> o, Make make) {
     };
     auto const make_machine = [&](process_options const& flags) {
         if constexpr (std::same_as<decltype(make(flags)), sessions<M>>)
-            return driver::hosted_machine::host_given(make(flags));
+            return driver::hosted_machine::host_given<sessions<M>>(make(flags));
         else return driver::hosted_machine::host_from<sessions<M>>(make(flags));
     };
     return service::serve_main<policies>(
