@@ -1,8 +1,10 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <unistd.h>
+#include <atomic>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
+#include <boost/asio/post.hpp>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
@@ -13,6 +15,8 @@
 #include <quorate/transports/name_lookup.hpp>
 #include <quorate/transports/tcp.hpp>
 #include <string>
+#include <thread>
+#include <utility>
 #include "station.hpp"
 
 BOOST_AUTO_TEST_SUITE(net_names)
@@ -48,6 +52,26 @@ public:
 std::string named(std::string const& name, station const& at) {
     return name + ":" + std::to_string(parse_address(at.at())->port);
 }
+
+/// Notes whether another thread submits a function.
+struct one_thread_executor {
+    io_executor inner;
+    std::thread::id owner;
+    std::atomic<bool>* is_misused;
+
+    io_context& query(boost::asio::execution::context_t tag) const noexcept {
+        return boost::asio::query(inner, tag);
+    }
+    one_thread_executor require(boost::asio::execution::blocking_t::never_t tag) const {
+        return {boost::asio::require(inner, tag), owner, is_misused};
+    }
+    template <class F>
+    void execute(F f) const {
+        if (std::this_thread::get_id() != owner) *is_misused = true;
+        boost::asio::post(inner, std::move(f));
+    }
+    friend bool operator==(one_thread_executor const&, one_thread_executor const&) = default;
+};
 
 bool has_v6() {
     io_context ctx;
@@ -163,8 +187,7 @@ BOOST_AUTO_TEST_CASE(a_peer_has_one_look_up_at_a_time_and_only_the_last_caller_i
     BOOST_TEST(told == "second 127.0.0.1:7 ");
     hangs.reset();
     BOOST_REQUIRE(run_until(ctx, ended));
-    ctx.restart();
-    ctx.poll();
+    BOOST_REQUIRE(run_until(ctx, [&] { return told.find("new") != std::string::npos; }));
     BOOST_TEST(told == "second 127.0.0.1:7 new 127.0.0.2:7 ");
 
     hangs.emplace();
@@ -173,8 +196,23 @@ BOOST_AUTO_TEST_CASE(a_peer_has_one_look_up_at_a_time_and_only_the_last_caller_i
     hangs.reset();
     BOOST_REQUIRE(run_until(ctx, ended));
     ctx.restart();
-    ctx.poll();
+    ctx.run();
     BOOST_TEST(told.find("dropped") == std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(a_look_up_does_not_use_a_context_without_locks_from_its_own_thread) {
+    io_context ctx{BOOST_ASIO_CONCURRENCY_HINT_UNSAFE};
+    bool is_told = false;
+    struct note {
+        bool* is_told;
+        void operator()(endpoints const&, std::string const&) const { *is_told = true; }
+    };
+    name_lookup<one_thread_executor, note> names;
+    std::atomic<bool> is_misused = false;
+    names.start({ctx.get_executor(), std::this_thread::get_id(), &is_misused}, {{"1.test", 7}},
+                {&is_told});
+    BOOST_REQUIRE(run_until(ctx, [&] { return is_told; }));
+    BOOST_TEST(!is_misused);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -8,8 +8,13 @@
 #include <boost/asio/post.hpp>
 #include <future>
 #include <memory>
+#include <quorate/transports/pin_module.hpp>
 #include <thread>
 #include <utility>
+
+#ifdef BOOST_ASIO_DISABLE_THREADS
+#error "threaded_node needs Asio's locks; remove BOOST_ASIO_DISABLE_THREADS, or use quorate::node"
+#endif
 
 namespace quorate::inline v1::service {
 
@@ -36,12 +41,13 @@ public:
     /// if this is called on the thread itself, the thread finishes it and destroys the context.
     ~context_thread() {
         if (thread_executor().running_in_this_thread()) {
+            transports::pin_module();
             thread_.detach();
             return;
         }
-        boost::asio::post(*context_, [work = std::move(work_)]() mutable {
+        boost::asio::post(*context_, [work = std::move(work_), context = context_.get()]() mutable {
             work.reset();
-            work.get_executor().context().stop();
+            context->stop();
         });
         if (is_idle_.get()) thread_.join();
         else thread_.detach();
@@ -56,6 +62,7 @@ private:
         context->run();
         context->restart();
         context->poll();
+        if (!context->stopped()) transports::pin_module();  // the thread will be detached
         is_idle.set_value(context->stopped());
         context->run();
     }
