@@ -4,6 +4,7 @@
 #define QUORATE_CLOCK_HPP
 
 #include <concepts>
+#include <quorate/fwd.hpp>
 #include <quorate/optional_members.hpp>
 #include <quorate/time.hpp>
 #include <type_traits>
@@ -40,8 +41,8 @@ concept clock_for = clock<C> && requires(instant at, void (*handler)()) {
 };
 
 /// Says in our words what a clock policy lacks. `node` calls it, and you may call it under your own
-/// type.
-template <class C, class Executor>
+/// type. `Executor` is by default that of `default_policies`.
+template <class C, class Executor = typename option_checks::default_executor<C>::type>
 consteval bool check_clock() {
     static_assert(clock<C>, "clock: must be copyable and have instant now()");
     static_assert(clock_for<C, Executor>,

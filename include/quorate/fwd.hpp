@@ -43,4 +43,19 @@ struct wanted_membership;
 
 }  // namespace quorate::inline v1
 
+namespace quorate::inline v1::option_checks {
+
+/// The executor of the default policies, which must be defined only once `Policy` is checked. So a
+/// contract need not include Asio.
+template <class Policy, class Defaults = default_policies>
+struct default_executor {
+    static_assert(
+        requires { sizeof(Defaults); },
+        "policies: to check a policy with the default executor, include <quorate.hpp>; or name an "
+        "executor type as the second template argument");
+    using type = typename Defaults::executor;
+};
+
+}  // namespace quorate::inline v1::option_checks
+
 #endif

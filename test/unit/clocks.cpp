@@ -9,6 +9,7 @@
 #include <quorate/clocks/boottime.hpp>
 #include <quorate/clocks/manual.hpp>
 #include <quorate/clocks/steady.hpp>
+#include <quorate/node/policies.hpp>
 #include <type_traits>
 #include <vector>
 
@@ -20,7 +21,7 @@ using quorate::clocks::manual;
 using quorate::clocks::steady;
 using io_executor = io_context::executor_type;
 
-static_assert(quorate::check_clock<steady, io_executor>());
+static_assert(quorate::check_clock<steady>());
 static_assert(quorate::check_clock<manual, io_executor>());
 static_assert(quorate::check_clock<steady, boost::asio::strand<io_executor>>());
 static_assert(quorate::check_clock<manual, boost::asio::strand<io_executor>>());

@@ -4,6 +4,7 @@
 #define QUORATE_LOG_STORES_WAL_OPTIONS_HPP
 
 #include <cstdint>
+#include <quorate/log_stores/system_files.hpp>
 #include <quorate/options_of.hpp>
 #include <string>
 
@@ -50,7 +51,7 @@ struct wal_options {
     bool inline_writes = false;
 };
 
-template <class Files>
+template <class Files = system_files>
 class wal;
 
 }  // namespace quorate::inline v1::log_stores

@@ -31,8 +31,8 @@ struct default_policies {
     using blocking_executor = quorate::blocking_executor;
     using quorum = majority;
     using terms = sequential_terms;
-    using log_store = log_stores::wal<log_stores::system_files>;
-    using snapshot_store = snapshot_stores::files_or_memory<log_stores::system_files>;
+    using log_store = log_stores::wal<>;
+    using snapshot_store = snapshot_stores::files_or_memory<>;
     using transport = transports::tcp;
     using clock = clocks::steady;
     using entropy = system_entropy;

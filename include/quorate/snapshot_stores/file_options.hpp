@@ -4,6 +4,7 @@
 #define QUORATE_SNAPSHOT_STORES_FILE_OPTIONS_HPP
 
 #include <optional>
+#include <quorate/log_stores/system_files.hpp>
 #include <quorate/options_of.hpp>
 #include <string>
 
@@ -21,7 +22,9 @@ struct file_options {
     std::optional<Files> former_files{};
 };
 
-template <class Files>
+template <class Files = log_stores::system_files>
+class files;
+template <class Files = log_stores::system_files>
 class files_or_memory;
 template <class Files>
 class file_or_memory_source;

@@ -10,6 +10,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <optional>
+#include <quorate/node/policies.hpp>
 #include <quorate/testing/transport_suite.hpp>
 #include <quorate/transports/tcp.hpp>
 #include <string>
@@ -35,7 +36,7 @@ namespace {
 
 using strand_executor = boost::asio::strand<io_executor>;
 
-static_assert(check_transport<tcp, io_executor>());
+static_assert(check_transport<tcp>());
 static_assert(check_transport<tcp, strand_executor>());
 
 }  // namespace

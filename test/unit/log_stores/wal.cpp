@@ -23,7 +23,7 @@ BOOST_AUTO_TEST_SUITE(log_stores_wal)
 using namespace quorate;
 using namespace quorate::testing;
 using namespace wal_test;
-using system_wal = log_stores::wal<log_stores::system_files>;
+using system_wal = log_stores::wal<>;
 using model_wal = log_stores::wal<crash_files>;
 
 BOOST_AUTO_TEST_CASE(it_does_what_every_log_store_must) {
