@@ -3,6 +3,10 @@
 #ifndef QUORATE_CLIENT_HPP
 #define QUORATE_CLIENT_HPP
 
+#ifdef BOOST_ASIO_USE_TS_EXECUTOR_AS_DEFAULT
+#error "client needs Asio's standard executors; remove BOOST_ASIO_USE_TS_EXECUTOR_AS_DEFAULT"
+#endif
+
 #include <algorithm>
 #include <boost/asio/any_io_executor.hpp>
 #include <boost/system/system_error.hpp>
