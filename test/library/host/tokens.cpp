@@ -289,6 +289,7 @@ BOOST_FIXTURE_TEST_CASE(nodes, fixture) {
     quorate::session session{node};
 
     QUORATE_ROW(already_running, node.async_bootstrap(members, std::move(token)));
+    QUORATE_ROW(already_running, node.async_start(members, std::move(token)));
     QUORATE_ROW(already_running, node.async_join(std::move(token)));
     QUORATE_ROW(already_running, node.async_open(std::move(token)));
     QUORATE_ROW(ok, node.async_propose(command, std::move(token)));
@@ -301,6 +302,10 @@ BOOST_FIXTURE_TEST_CASE(nodes, fixture) {
     QUORATE_ROW(ok, node.async_changes({}, std::move(token)));
     QUORATE_ROW(ok, node.async_membership(std::move(token)));
     QUORATE_ROW(configuration_invalid, node.async_change_membership(nobody, std::move(token)));
+    QUORATE_ROW(ok, node.async_add({{1}, node.local_address()}, std::move(token)));
+    QUORATE_ROW(unknown_node, node.async_remove({2}, std::move(token)));
+    QUORATE_ROW(unknown_node, node.async_replace({2}, std::move(token)));
+    QUORATE_ROW(configuration_invalid, node.async_adopt_rule({}, std::move(token)));
     QUORATE_ROW(ok, node.async_fall_back(alone, std::move(token)));
     QUORATE_ROW(ok, node.async_transfer_leadership({1}, std::move(token)));
     QUORATE_ROW(ok, node.async_take_snapshot(std::move(token)));
@@ -312,6 +317,13 @@ BOOST_FIXTURE_TEST_CASE(nodes, fixture) {
     QUORATE_ROW(ok, quorate::async_while_leading(node, &do_nothing, std::move(token)));
     quorate::autopilot pilot{node};
     QUORATE_ROW(not_running, pilot.async_start(members, std::move(token)));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_packaged_function_does_not_run_on_the_nodes_thread, fixture) {
+    auto const is_at_home = [&](quorate::error_code) {
+        return io.get_executor().running_in_this_thread();
+    };
+    BOOST_TEST(!node.async_transfer_leadership({1}, asio::use_future(is_at_home)).get());
 }
 
 BOOST_FIXTURE_TEST_CASE(hosts_and_catalogs, fixture) {

@@ -97,11 +97,15 @@ struct future_delivery : relayed_delivery<Home> {
 
 template <class Handler>
 concept future_handler = requires(Handler& handler) { handler.get_future(); };
+/// That of `use_future(function)`, which takes any arguments. The program's function may block, so
+/// it stays on Asio's system threads.
+template <class Handler>
+concept packaged_handler = future_handler<Handler> && requires(Handler& handler) { handler(); };
 
 /// The delivery of a handler with this associated executor.
 template <class Handler, class Executor, class Home>
 using delivery_for = std::conditional_t<
-    driver::lacks_queue<Executor>(),
+    driver::lacks_queue<Executor>() && !packaged_handler<Handler>,
     std::conditional_t<future_handler<Handler>, future_delivery<Home>, relayed_delivery<Home>>,
     direct_delivery>;
 
