@@ -55,9 +55,10 @@ consteval bool check_clock() {
     if constexpr (!requires(C const& c) {
                       { c.now_with_sleep() } -> std::convertible_to<instant>;
                   })
-        QUORATE_WARN_IF_DECLARED(C, now_with_sleep,
-                                 "clock: now_with_sleep cannot be used; it must be public instant "
-                                 "now_with_sleep() const");
+        QUORATE_REFUSE_IF_FUNCTION(
+            C, now_with_sleep,
+            "clock: now_with_sleep cannot be used; it must be public instant "
+            "now_with_sleep() const");
     return true;
 }
 

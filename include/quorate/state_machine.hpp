@@ -428,9 +428,9 @@ constexpr void check_ignored_store() {
                                    "state_machine: save_files is ignored without static constexpr "
                                    "bool loads_in_place = true");
     if constexpr (!damage_reporting_machine<M>)
-        QUORATE_WARN_IF_PUBLIC(M, storage_damage,
-                               "state_machine: storage_damage is ignored; it must be public "
-                               "std::string storage_damage() const");
+        QUORATE_REFUSE_IF_FUNCTION(M, storage_damage,
+                                   "state_machine: storage_damage is ignored; it must be public "
+                                   "std::string storage_damage() const");
     else if constexpr (!self_checking_machine<M>)
         QUORATE_WARN_IF_PUBLIC(M, check_storage,
                                "state_machine: check_storage is ignored; it must be public "
@@ -514,9 +514,9 @@ constexpr void check_ignored_members() {
                                    "state_machine: snapshot_version is ignored; it must be public "
                                    "static constexpr std::uint32_t");
     if constexpr (!requires { M::trial_load_bytes; })
-        QUORATE_WARN_IF_DECLARED(M, trial_load_bytes,
-                                 "state_machine: trial_load_bytes is ignored; it must be public "
-                                 "static constexpr std::uint64_t");
+        QUORATE_REFUSE_IF_DECLARED(M, trial_load_bytes,
+                                   "state_machine: trial_load_bytes is ignored; it must be public "
+                                   "static constexpr std::uint64_t");
     if constexpr (!requires { M::level_at_first; })
         QUORATE_REFUSE_IF_DECLARED(M, level_at_first,
                                    "state_machine: level_at_first is ignored; it must be public "

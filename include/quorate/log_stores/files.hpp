@@ -172,9 +172,9 @@ constexpr void warn_of_ignored_writer_members() {
                                  "files: direct_writer is ignored; its member type `files` must be "
                                  "the file policy, and it must satisfy log_stores::direct_files");
     if constexpr (!requires(Writer& w, typename F::file const& lock) { w.keep_locked(lock); })
-        QUORATE_WARN_IF_DECLARED(Writer, keep_locked,
-                                 "files: keep_locked is ignored; it must be public void "
-                                 "keep_locked(file const&)");
+        QUORATE_REFUSE_IF_FUNCTION(Writer, keep_locked,
+                                   "files: keep_locked is ignored; it must be public void "
+                                   "keep_locked(file const&)");
     if constexpr (!requires(Writer const& w) {
                       { w.has_ended() } -> std::convertible_to<bool>;
                   })

@@ -48,6 +48,19 @@ private:
 // refused: snapshot_version is ignored
 static_assert(quorate::check_state_machine<version>());
 
+struct trial : base {
+private:
+    static constexpr std::uint64_t trial_load_bytes = 1;
+};
+// refused: trial_load_bytes is ignored
+static_assert(quorate::check_state_machine<trial>());
+
+struct damaged : base {
+    bool storage_damage() const;
+};
+// refused: storage_damage is ignored
+static_assert(quorate::check_state_machine<damaged>());
+
 struct first_level : base {
 private:
     static constexpr std::uint32_t level_at_first = 1;

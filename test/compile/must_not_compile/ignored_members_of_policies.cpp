@@ -110,7 +110,7 @@ struct locking : files {
         void keep_locked(file&);
     };
 };
-// warning: keep_locked is ignored
+// refused: keep_locked is ignored
 static_assert(quorate::log_stores::check_files<locking>());
 
 struct early : files {
@@ -142,7 +142,7 @@ static_assert(quorate::check_clock<sleeping, executor>());
 struct waking : quorate::clocks::manual {
     quorate::instant now_with_sleep();
 };
-// warning: now_with_sleep cannot be used
+// refused: now_with_sleep cannot be used
 static_assert(quorate::check_clock<waking, executor>());
 
 struct watching : quorate::transports::in_process {
