@@ -84,6 +84,8 @@ inline messages::state_report report_of(machine_traits const& machine, snapshot_
                                         snapshot_id const& id,
                                         std::optional<std::uint64_t> digest) {
     if (!machine.is_comparable() || (machine.has_digest && !digest)) return {};
+    // Until an upgrade resets them, new fields differ by when each node got the program.
+    if (digest && machine.has_markers && !is_digest_comparable(machine, head)) return {};
     // Before an upgrade, programs write one version, although a newer one may have another digest.
     auto const of_program = (machine.newest_version() - head.version) * 0x9E37'79B1U;
     if (digest) return {id.at.index, ~(head.version + of_program), *digest};
