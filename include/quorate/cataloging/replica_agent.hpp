@@ -125,6 +125,12 @@ public:
         if (!may_delete(o, r) || (o.at != end_of_group && replicas_.view_of(o.group)->is_invited))
             return failure{errc::membership_changed,
                            "its replica may be a member again, so it stays"};
+        // (rule: stopped-replicas-are-rebuilt)
+        if (o.from && replicas_.view_of(o.group)->has_refused &&
+            !is_without_commands(replicas_.image_of(o.group)->log))
+            return failure{errc::store_foreign,
+                           "its replica is intact but does not fit the program, so it stays; "
+                           "'quoratectl groups trouble' shows the remedy"};
         interrupt(o.group, [this, o] { return may_delete(o, describe(o.group)); });
         return std::nullopt;
     }

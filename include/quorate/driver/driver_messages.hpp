@@ -21,6 +21,8 @@ enum class driver_message : std::uint64_t {
     missing_links = ~std::uint64_t{1},     ///< of `link_reports`
     verdict = ~std::uint64_t{2},           ///< a `quarantine_verdict`, from the leader
     snapshot_request = ~std::uint64_t{3},  ///< the sender must not get the log's first entry
+    snapshot_promise = ~std::uint64_t{4},  ///< the leader's answer, if it will compact its log
+    saved_state = ~std::uint64_t{5},       ///< a `state_report`, from a follower that rests
 };
 
 inline bool is_driver_message(message const& m, driver_message kind) {

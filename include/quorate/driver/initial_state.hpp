@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/splitmix64.hpp>
@@ -14,6 +15,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/time.hpp>
 #include <quorate/types.hpp>
 
 // Hides macros of other libraries from this header.
@@ -65,6 +67,13 @@ private:
     }
 };
 
+/// Whether a new member takes a snapshot in place of the log's first entry.
+enum class snapshot_need : std::uint8_t {
+    none,
+    wanted,    ///< its state may differ; it takes the entry if the leader promises no snapshot
+    required,  ///< its state differs
+};
+
 /// A machine to which neither an entry nor a snapshot has been applied.
 struct initial_state {
     /// It certainly has data, to which no log may be applied.
@@ -78,10 +87,28 @@ struct initial_state {
     std::optional<std::uint32_t> unexamined{};
     bool is_saved_by_fields = false;  ///< so none of it is a setting of one node
     bool is_canonical = false;        ///< equal states are saved as equal bytes
+    bool is_hosted = false;           ///< so a snapshot may always replace it
     bool has_asked_for_snapshot = false;
+    instant unanswered_since = instant::max();  ///< of the requests for a snapshot
+
+    /// The UUID that has the tag of the state with which the log began. A catalog draws its groups'
+    /// UUIDs itself, so the most common tag among the stores of the first members counts there.
+    template <class Members>
+    cluster_id tagged_cluster(cluster_id cluster, Members const& first_members) const {
+        if (!is_hosted || founders(cluster)) return cluster;
+        auto const tag_of = [&](auto const& m) { return founders(cluster_of(m.who.store)); };
+        std::ptrdiff_t most = 0;
+        for (auto const& m : first_members) {
+            auto const count = tag_of(m) ? std::ranges::count(first_members, tag_of(m), tag_of) : 0;
+            if (most < count) cluster = cluster_of(m.who.store);
+            most = std::max(most, count);
+        }
+        return cluster;
+    }
 
     /// Whether the node may join this cluster, which is none if it is not known yet.
     [[gnu::cold]] failure check_joining(cluster_id cluster) const {
+        if (is_hosted) return {};
         if (unexamined && cluster && !may_be_replaced &&
             state_tag::in_cluster(cluster, *unexamined) == state_tag::imported())
             return {errc::store_foreign,
@@ -106,8 +133,7 @@ struct initial_state {
                     "this node's state machine is not empty, and its cluster has no snapshot to "
                     "replace that data; start this node with an empty state machine, whose "
                     "has_data is false"};
-        auto const first = founders(cluster);
-        if (!first || !(first->far_exceeds(own()) || has_more_than(*first))) return {};
+        if (is_hosted || !has_other_size(cluster)) return {};
         return {errc::store_foreign,
                 "this node's initial state differs from the one with which its cluster began; "
                 "give it that state, or restore a backup of the cluster; if nothing was written "
@@ -117,7 +143,14 @@ struct initial_state {
     /// Whether this state is certainly not the one that the cluster's log was written for.
     bool differs_from_founders(cluster_id cluster) const {
         auto const first = founders(cluster);
-        return is_saved_by_fields && first && first != state_tag::imported() && first != own();
+        return has_other_size(cluster) ||
+               (is_saved_by_fields && first && first != state_tag::imported() && first != own());
+    }
+    /// A first member cannot wait on a mere doubt: the leader may need it to commit the entry.
+    snapshot_need need_for_snapshot(cluster_id cluster, bool is_first_member) const {
+        if (differs_from_founders(cluster)) return snapshot_need::required;
+        bool const may_differ = founders(cluster).value_or(state_tag{}) != own();
+        return may_differ && !is_first_member ? snapshot_need::wanted : snapshot_need::none;
     }
     /// Whether the log of this store may be applied again from its first entry.
     [[gnu::cold]] failure check_restart(cluster_id cluster, incarnation store) const {
@@ -127,6 +160,13 @@ struct initial_state {
         bool const has_changed = is_canonical && before && before != state_tag::imported() &&
                                  before != own() && founders(cluster) != own();
         if (!has_changed && !differs_from_founders(cluster)) return {};
+        if (is_hosted)
+            return {errc::store_foreign,
+                    "the state machine's initial state has changed, so the log would give other "
+                    "results than were acknowledged; start the earlier program, take a snapshot of "
+                    "this group on this host (quoratectl --group ID snapshot, or "
+                    "async_take_snapshot), and then start this one; if the machine's save writes "
+                    "equal states differently, declare compares_states = false"};
         return {errc::store_foreign,
                 "the state machine's initial state has changed, so the log would give other "
                 "results than were acknowledged; start the earlier program, take a snapshot "
@@ -155,8 +195,7 @@ struct initial_state {
     /// What is probably wrong, or null. `is_new`: the node is only now joining or founding it.
     char const* warning(cluster_id cluster, bool is_new) const {
         auto const first = founders(cluster);
-        if (has_data || first == state_tag::imported() || differs_from_founders(cluster))
-            return nullptr;  // it will be replaced
+        if (has_data || first == state_tag::imported()) return nullptr;  // it will be replaced
         if (first ? *first == own() : !is_new || !has_more_than({})) return nullptr;
         return "this node's initial state may differ from that of the other members, and is not "
                "replicated; give all members the same one, or see import_from in "
@@ -166,6 +205,10 @@ struct initial_state {
 private:
     state_tag own() const { return state_tag::of(summary.value_or(state_summary{})); }
     bool has_more_than(state_tag other) const { return !is_empty && own().far_exceeds(other); }
+    bool has_other_size(cluster_id cluster) const {
+        auto const first = founders(cluster);
+        return first && (first->far_exceeds(own()) || has_more_than(*first));
+    }
     std::optional<state_tag> founders(cluster_id cluster) const {
         return summary && cluster ? state_tag::in_cluster(cluster, summary->version) : std::nullopt;
     }

@@ -139,6 +139,7 @@ public:
     void begin_upkeep() { has_upkeep_ = false; }
     /// What other members' machines have saved, if this node leads.
     std::vector<core::saved_by> take_saved() { return take(&news::saved); }
+    void add_saved(core::saved_by const& state) { add_news().saved.push_back(state); }
 
     /// This node cannot go on. The first failure is the one that is kept.
     void fail(failure f) {
@@ -463,7 +464,7 @@ private:
         if (effects.configuration_changed) add_news().configuration_changed = true;
         if (effects.transfer_ended) add_news().transfer_ended = effects.transfer_ended;
         if (effects.change_ended) add_news().change_ended = effects.change_ended;
-        if (effects.saved) add_news().saved.push_back(*effects.saved);
+        if (effects.saved) add_saved(*effects.saved);
     }
 
     void stage(core::writes::save_ballot const& w, entry_runs const&) {

@@ -27,6 +27,7 @@
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/pump.hpp>
 #include <quorate/driver/quarantine.hpp>
+#include <quorate/driver/quarantine_steps.hpp>
 #include <quorate/driver/rule_keeper.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
 #include <quorate/driver/storage_check.hpp>
@@ -141,7 +142,7 @@ public:
         bool const has_more_to_apply = use_machine(engine);
         advance_drain();
         compare_results();
-        if (!is_routine()) judge_own_replica();
+        if (!is_routine() && is_open() && pump_.works() && quarantine().judge()) on_quarantine();
         report_links();
         send();
 
@@ -216,6 +217,8 @@ public:
     /// A request goes to the part that has an `on` for it.
     void on(any_request<quorum>& r) {
         upkeep_.request();
+        if (auto const* const s = std::get_if<requests::snapshot>(&r))
+            must_store_snapshot_ = must_store_snapshot_ || s->need == compaction_need::none;
         codecs::match(r, [this](auto& request) {
             if constexpr (requires { admin_.on(request, error_code{}); })
                 admin_.on(request,
@@ -275,6 +278,8 @@ public:
         else if (machine_.is_suspended()) deferred_.suspend();
         else end_turn();
         if (which == lane::save) conductor_.on_save_job();
+        if constexpr (can_rest<Policies>)
+            if (which == lane::save && is_open() && pump_.works()) quarantine().report_if_resting();
         if (which == lane::save || which == lane::check) note_damage();
     }
     /// Takes the place of `run` and `end` for the sync of a shared log, whose outcome is known.
@@ -366,9 +371,9 @@ private:
         auto& p = d.parcel;
         if (auto const* reply = std::get_if<messages::heartbeat_reply>(&p.message.body)) {
             waiters_.on_heartbeat_reply(p.message.from, *reply, *pump_.raft());
-            repeat_verdict(p.message.from, reply->declines);
+            quarantine().repeat_verdict(p.message.from, reply->declines);
         } else if (!std::holds_alternative<messages::append_reply>(p.message.body)) {
-            repeat_verdict(p.message.from, false);
+            quarantine().repeat_verdict(p.message.from, false);
         }
         if (!p.entries.empty() && space_.must_compact_first(disk_.store(), *pump_.raft())) return;
         // Each heartbeat reply carries the disk's level. The leader's core ignores session 0.
@@ -380,7 +385,14 @@ private:
             if (is_driver_message(p.message, driver_message::missing_links))
                 return network_.reported_links().receive(
                     p, pump_.now() + 2 * options_.core.election_timeout, *pump_.raft());
-        if (is_driver_message(p.message, driver_message::verdict)) return on_verdict(p);
+        if (is_driver_message(p.message, driver_message::verdict)) {
+            if (quarantine().on_verdict(p)) on_quarantine();
+            return;
+        }
+        if (is_driver_message(p.message, driver_message::snapshot_promise)) return;
+        if constexpr (can_rest<Policies>)
+            if (is_driver_message(p.message, driver_message::saved_state))
+                return quarantine().on_saved_state(p);
         if (is_driver_message(p.message, driver_message::snapshot_request))
             return on_snapshot_request(p.message.from);
         if (p.message.is_about_forwarding()) waiters_.on_parcel(std::move(p), *pump_.raft());
@@ -418,65 +430,27 @@ private:
                                  verdict_.is_quarantined(),
                              verdict_.is_quarantined());
     }
-    /// A new member's initial state is not the one that the log begins with
+    /// A new member's initial state may not be the one that the log begins with
     /// (rule: initial-states-agree). It gets a snapshot once the log is compacted.
     [[gnu::cold]] void on_snapshot_request(member_id from) {
         auto const& raft = *pump_.raft();
-        if (!leads() || raft.base().index || !raft.progress_of(from)) return;
+        if (raft.base().index || !raft.progress_of(from)) return;
         upkeep_.request();
         snapshots_.compact_early(compaction_need::forced);
+        if (!snapshots_.keeps_log() && !says_.board().now().snapshots.failure)
+            network_.send(driver::driver_parcel(raft, from, driver_message::snapshot_promise));
     }
 
-    // ---- replicas that differ (rule: odd-replicas-serve-nothing)
-
-    bool leads() const { return pump_.raft()->current_role() == role::leader; }
-    replica_evidence evidence() const {
-        return {snapshots_.findings(), machine_.checker().odd_members()};
+    quarantine_steps<Policies, network_type> quarantine() {
+        return {pump_, network_, says_, machine_, snapshots_, verdict_};
     }
-    quarantine_verdict verdict_on(member_id who) const {
-        return evidence().verdict_on(who, pump_.raft()->state().voters);
-    }
-    /// An odd member may have restarted, so the verdict precedes the answer to each of its
-    /// messages. One that declines to lead may be in a quarantine that has ended.
-    void repeat_verdict(member_id to, bool declines) {
-        bool const may_have_ended =
-            declines && (machine_.traits().has_exact_digest || machine_.checker());
-        if (leads() && !is_witness(to.store) && (may_have_ended || evidence().is_odd(to)))
-            network_.send(driver::driver_parcel(*pump_.raft(), to, driver_message::verdict,
-                                                verdict_on(to).encode()));
-    }
-    [[gnu::cold]] void on_verdict(parcel const& p) {
-        auto verdict = quarantine_verdict::decode(p.body.view());
-        if (!verdict || p.message.from != pump_.raft()->leader()) return;
-        // A leader that has restarted may not know of the results that this node still sees differ.
-        if (verdict_.has_odd_results && evidence().has_odd_results(pump_.raft()->self()))
-            verdict->has_odd_results = true;
-        obey(*verdict);
-    }
-    void judge_own_replica() {
-        if (!is_open() || !pump_.works() || !leads()) return;
-        auto const self = pump_.raft()->self();
-        if (verdict_.is_quarantined() || evidence().is_odd(self)) obey(verdict_on(self));
-    }
-    [[gnu::cold]] void obey(quarantine_verdict const& verdict) {
-        verdict_.update(verdict);
-        bool const is_quarantined = verdict_.is_quarantined();
-        if (is_quarantined == says_.board().now().quarantined.has_value()) return;
-        core::on_demand<std::string> shown;
-        if (is_quarantined) shown.get_or_make(quarantine_text);
-        says_.board().set(&node_status::quarantined, std::move(shown));
-        if (is_quarantined) snapshots_.report_difference(verdict_.compared_at, quarantine_text);
-        else says_.notice("this replica serves clients again");
+    /// This replica's quarantine has begun or ended.
+    void on_quarantine() {
         upkeep_.request();
         decline_if_unfit();
     }
-    error_code refusal_of(requests::transfer const& r) const {
-        auto const& voters = pump_.raft()->state().voters;
-        auto const at = voters.position_of(r.to);
-        if (!leads() || !at || !verdict_on(voters.members()[*at]).is_quarantined()) return {};
-        return as_error_code(errc::transfer_failed,
-                             "that replica differs from the others, and must not lead; "
-                             "choose another one");
+    error_code refusal_of(requests::transfer const& r) {
+        return quarantine().refusal_of_transfer(r.to);
     }
     static error_code refusal_of(auto const& /*request*/) { return {}; }
 
@@ -556,8 +530,21 @@ private:
         pump_.begin_upkeep();
         keep_log_bounded();
         if (snapshots_.settle()) waiters_.tell_watchers(*pump_.raft());
+        if constexpr (is_hosted<Policies>)
+            if (must_store_snapshot_ && is_open() && pump_.works()) store_first_snapshot();
         decline_if_unfit();
         if (!machine_.is_busy()) upkeep_.postpone(handled_bytes(), idle_bytes());
+    }
+    /// A small snapshot is durable only with a cut of the log (rule: state-precedes-its-cut), which
+    /// follows the second one. A caller may rely on the first, so the first entry is cut for it.
+    void store_first_snapshot() {
+        auto const newest = pump_.raft()->state().snapshot;
+        if (pump_.raft()->base().index || !newest.at.index ||
+            options_.snapshots.small_bytes_max < newest.digest.bytes)
+            return;
+        pump_.step([&](auto& raft, auto& effects) {
+            raft.snapshot_taken(newest, log_index{1}, pump_.now(), effects);
+        });
     }
     template <class Engine>
     void start_snapshot_jobs(Engine& engine) {
@@ -856,6 +843,7 @@ private:
     core::on_demand<storage_check> check_;
     status_waiters status_waiters_;
     disk_scheduler tasks_;
+    bool must_store_snapshot_ = false;  ///< a caller has asked for a snapshot
     deferred_turn deferred_;
     quarantine_verdict verdict_;
     upkeep_schedule upkeep_;

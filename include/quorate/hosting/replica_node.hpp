@@ -51,8 +51,8 @@ private:
     engine_type* engine_;  ///< the derived class owns it
 };
 
-/// Returns the state machine for a node's engine. It may be called once, and it may throw.
-using prepared_machine = std::function<driver::hosted_machine()>;
+/// The state machine of a node that is about to be made.
+using prepared_machine = std::shared_ptr<driver::hosted_machine>;
 
 /// All that a host's engine needs of the state machine's type.
 template <class Policies>
@@ -89,9 +89,9 @@ public:
                             std::move(make))](replica_info const& r) -> prepared_machine {
             auto first = make_on_heap(*shared, r);
             if (!*first) return {};
-            return [factory = machine_factory{shared, r.group, std::move(first)}]() mutable {
-                return driver::hosted_machine::host_from<Machine>(std::move(factory));
-            };
+            return std::make_shared<driver::hosted_machine>(
+                driver::hosted_machine::host_from<Machine>(
+                    machine_factory{shared, r.group, std::move(first)}));
         };
         static constexpr driver::machine_traits traits = driver::traits_of<Machine>();
         return {std::move(prepare), &adopt, durable_machine<Machine>, &traits};

@@ -15,6 +15,7 @@
 #include <quorate/driver/bootstrapping.hpp>
 #include <quorate/driver/calls/initiations.hpp>
 #include <quorate/driver/calls/requests.hpp>
+#include <quorate/driver/initial_survey.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/waiters/told_error.hpp>
@@ -148,14 +149,17 @@ public:
         std::shared_ptr<node_type> running;  ///< null while it starts or stops
         bool has_stopped = false;            ///< and does not restart by itself
         bool is_invited = false;             ///< (rule: invited-replicas-stay)
+        bool has_refused = false;  ///< it has stopped, because its data does not fit the program
     };
 
     parts const& host() const { return host_; }
     std::optional<replica_view> view_of(group_id group) {
         auto const* const r = find(group);
         if (!r) return std::nullopt;
-        return replica_view{r->at == stage::running ? r->node : nullptr, r->at == stage::stopped,
-                            r->invitation != nullptr};
+        bool const has_stopped = r->at == stage::stopped;
+        return replica_view{
+            r->at == stage::running ? r->node : nullptr, has_stopped, r->invitation != nullptr,
+            has_stopped && r->node && r->node->status().failure.code == errc::store_foreign};
     }
     /// Stops the replica's node, and then calls `must_drop`, which may edit the group's log. The
     /// replica restarts unless that returns true. Returns false, and does nothing, if the replica
@@ -396,7 +400,30 @@ private:
             if (!image && host_.maker.is_durable) host_.log->remove_directories(group, store);
             return decline(group, *r, bad);
         }
+        if (!image && is_tagged(group)) return tag_store(group, store, machine);
         if (!image) host_.log->create(group, store);
+        launch_when_durable(group, machine);
+    }
+    /// Whether the UUID of a new store describes the initial state (rule: initial-states-agree). A
+    /// database's directory is named after the UUID, and so has no state before that is chosen.
+    bool is_tagged(group_id group) const {
+        return host_.maker.traits->has_summary && !host_.maker.is_durable &&
+               !host_.options.witness && !is_catalog(group);
+    }
+    void tag_store(group_id group, incarnation random, prepared_machine const& machine) {
+        auto const tagged = std::make_shared<incarnation>();
+        host_.log->run_blocking(
+            [=] {
+                driver::initial_state unused;
+                *tagged = driver::tagged_store(random, *machine, false, unused);
+            },
+            [self = this->shared_from_this(), group, tagged, machine] {
+                if (self->is_closing_) return;
+                self->host_.log->create(group, *tagged);
+                self->launch_when_durable(group, machine);
+            });
+    }
+    void launch_when_durable(group_id group, prepared_machine const& machine) {
         host_.log->when_durable(
             [self = this->shared_from_this(), group, machine](failure const& bad) {
                 if (!bad) self->launch(group, machine);
@@ -455,7 +482,7 @@ private:
                                  host_.log->snapshot_options(group, is_durable), host_.over);
             if (is_catalog(group)) use_default_limits(options);
             r->node = maker_of(group).adopt(
-                engine_type::make(host_.executor, std::move(options), machine()));
+                engine_type::make(host_.executor, std::move(options), std::move(*machine)));
         };
         if (auto bad = call_program(make_node)) return decline(group, *r, bad);
         r->at = stage::starting;

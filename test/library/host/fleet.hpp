@@ -111,10 +111,11 @@ struct fleet {
         for (auto const& [other, h] : hosts)
             if (h.status().state == run_state::running) o.addresses[{other}] = h.local_address();
         configure(o);
-        auto const machine = [id, declines = declines, first = first_state(id)](
-                                 replica_info const& r) -> std::optional<Machine> {
+        auto const machine = [id, declines = declines, first = first_state(id),
+                              own = machine_of](replica_info const& r) -> std::optional<Machine> {
             auto const group = r.group;
             if (declines(id, group)) return std::nullopt;
+            if (own) return own(id, group);
             if constexpr (std::is_same_v<Machine, numbers>) return numbers{group, first};
             else if constexpr (durable_machine<Machine>) return Machine{id, r.directory};
             else return Machine{};
@@ -201,6 +202,8 @@ struct fleet {
     std::function<std::set<std::uint64_t>(std::uint64_t)> first_state = [](auto) {
         return std::set<std::uint64_t>{};
     };
+    /// If it is set, it makes the machines of the hosts that are made from now on.
+    std::function<Machine(std::uint64_t, group_id)> machine_of;
     wal_test::temporary_directory directory;
     std::map<std::uint64_t, host_type> hosts;  // they outlive the context
     boost::asio::io_context context;

@@ -105,6 +105,31 @@ struct loading_bank : embedded_cluster<Machine> {
     }
 };
 
+struct own_balance {
+    using command = int;
+    using result = std::int64_t;
+    result apply(command n) { return balance += n; }
+    void save(quorate::writer& out) const { out(balance); }
+    void load(quorate::reader& in) { in(balance); }
+    std::int64_t balance = 0;
+};
+/// Its balance outlives the nodes.
+struct outside_balance {
+    using command = int;
+    using result = std::int64_t;
+    static result apply(command n) { return balance += n; }
+    static void save(quorate::writer& out) { out(balance); }
+    static void load(quorate::reader& in) { in(balance); }
+    static inline std::int64_t balance = 0;
+};
+struct stateless {
+    using command = int;
+    using result = int;
+    static result apply(command n) { return n; }
+    static void save(quorate::writer& /*out*/) {}
+    static void load(quorate::reader& /*in*/) {}
+};
+
 }  // namespace
 
 // (rule: imports-precede-the-log)
@@ -265,6 +290,45 @@ BOOST_AUTO_TEST_CASE(an_edited_initial_state_needs_a_snapshot_of_the_earlier_pro
     c.rows = {99, 99, 99};
     c.launch_all();
     for (std::uint64_t const id : {1U, 2U, 3U}) BOOST_TEST(c.total_at(id) == 10'001);
+}
+
+BOOST_AUTO_TEST_CASE(a_machine_without_fields_gets_no_command_twice) {
+    embedded_cluster<outside_balance> c{[](std::uint64_t) { return outside_balance{}; }, 1};
+    c.launch(1);
+    c.write(100);
+    c.launch(1);
+    BOOST_TEST(c.stops_with(1, "applied twice"));
+    BOOST_TEST(outside_balance::balance == 100);
+
+    outside_balance::balance = 0;
+    c.launch(1);
+    c.take_snapshots();
+    c.launch(1);
+    BOOST_TEST(c.write(1) == 101);
+}
+
+BOOST_AUTO_TEST_CASE(a_machine_without_any_state_restarts) {
+    embedded_cluster<stateless> c{[](std::uint64_t) { return stateless{}; }, 1};
+    for (int run = 0; run != 2; ++run) {
+        c.launch(1);
+        BOOST_TEST(c.write(7) == 7);
+    }
+}
+
+// (rule: initial-states-agree)
+BOOST_AUTO_TEST_CASE(a_later_member_whose_own_save_differs_asks_for_a_snapshot) {
+    embedded_cluster<own_balance> c{
+        [](std::uint64_t id) { return own_balance{id == 2 ? 99 : 100}; }, 2};
+    auto const ignore = [](auto const&...) {};
+    c.make(1, c.options(1, c), own_balance{100});
+    c[1].async_bootstrap({c.list().front()}, ignore);
+    c.write(7);
+    c.launch(2);
+    quorate::wanted_membership<quorate::majority> wanted;
+    for (auto const& m : c.list()) wanted.members.push_back({.id = m.id, .address = m.address});
+    wanted.quorum = c.everyone();
+    c[1].async_change_membership(wanted, ignore);
+    BOOST_TEST(c.read(2, [](own_balance const& m) { return m.balance; }) == 107);
 }
 
 BOOST_AUTO_TEST_CASE(the_clusters_of_earlier_releases_refuse_nobody) {

@@ -104,10 +104,8 @@ public:
             return *found_;
         } else return {};
     }
-    /// Nothing for a machine whose store the program may be using on another thread, and for the
-    /// simulator's.
     [[gnu::cold]] std::optional<state_summary> summary() {
-        if constexpr (machines::may_share_state<own> || machines::embeds_machine<own>) return {};
+        if constexpr (!has_summary<own>) return {};
         else return driver::summary_of(machines::unwrapped(at_work_.machine()));
     }
     data_presence find_data(std::optional<state_summary>& summary, bool may_compare) {

@@ -145,6 +145,7 @@ struct machine_traits {
     bool resumes;               ///< see `resuming_machine`
     bool keeps_two_copies;      ///< a host stores both its database and regular snapshots
     bool should_load_in_place;  ///< see machines::should_load_in_place
+    bool has_summary;           ///< see driver::has_summary
     bool pauses_for_loads;      ///< nothing says that a second machine has a state of its own
     bool defers;                ///< see `deferring_machine`
     bool has_digest;            ///< `state_digest`
@@ -248,6 +249,11 @@ std::string result_text(std::uint32_t) {
     if constexpr (std::is_void_v<Result>) return "void";
     else return codecs::type_text<Result>();
 }
+
+/// Whether a start may save the initial state. Not so if the program may be using the machine's
+/// store on another thread, nor for the simulator's machine.
+template <class Own>
+concept has_summary = !machines::may_share_state<Own> && !machines::embeds_machine<Own>;
 
 /// A state that is saved automatically. If it is not codable, another check reports that.
 template <class Own>
@@ -358,7 +364,7 @@ constexpr bool has_exact_digest() {
 
 /// Searches the commands, results, queries and answers, and a state that is saved automatically.
 template <class Own, class Result>
-std::string find_initialized_since() {
+std::string search_initialized_since() {
     using codecs::type_list;
     using state = std::conditional_t<has_state_outline<Own>, Own, bool>;
     auto found = codecs::find_initialized_since(
@@ -374,6 +380,13 @@ std::string find_initialized_since() {
         [&]<class... Query>(type_list<Query...>) {
             search(type_list<Query..., typename decltype(answer_of<Own, Query>())::type...>{});
         }(machines::alternatives_of<typename Own::query>{});
+    return found;
+}
+
+/// The same, but only once for all replicas of a host.
+template <class Own, class Result>
+std::string find_initialized_since() {
+    static std::string const found = search_initialized_since<Own, Result>();
     return found;
 }
 
@@ -435,6 +448,7 @@ constexpr machine_traits traits_of() {
     traits.resumes = resuming_machine<own>;
     traits.keeps_two_copies = durable_machine<Machine> && !syncing_machine<Machine>;
     traits.should_load_in_place = machines::should_load_in_place<own>;
+    traits.has_summary = has_summary<machines::unwrapped_type<Machine>>;
     traits.pauses_for_loads = !has_separate_instances<Machine, own>;
     traits.defers = machines::applies_in_two_steps<Machine>;
     traits.has_digest = machines::has_state_digest<machines::unwrapped_type<Machine>>;
