@@ -94,7 +94,7 @@ int main() try {
     node_threads threads;
     options.disk = threads.disk.get_executor();
     quorate::node<journal> node{threads.context.get_executor(), options};
-    node.async_bootstrap({{{1}, "127.0.0.1:0"}}, asio::use_future).get();
+    node.async_start({{{1}, "127.0.0.1:0"}}, asio::use_future).get();
     node.async_wait(quorate::until::leader_known, asio::use_future).get();
 
     std::string const bytes{'\0', '\xff', '\n'};

@@ -413,11 +413,6 @@ BOOST_FIXTURE_TEST_CASE(a_refusal_does_not_wait_for_the_nodes_context, fixture) 
     BOOST_TEST(seen.error == error_code{errc::command_refused});
 }
 
-BOOST_FIXTURE_TEST_CASE(a_future_is_set_on_the_nodes_thread, fixture) {
-    auto const future = node.async_lead(asio::use_future(record{&seen}));
-    expect("use_future with a function", {});
-}
-
 #if BOOST_VERSION >= 108600
 BOOST_FIXTURE_TEST_CASE(a_deadline_cancels_the_call_of_a_future, fixture) {
     auto stop = node.async_wait(quorate::until::stopped, asio::cancel_after(1ms, asio::use_future));

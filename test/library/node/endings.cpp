@@ -185,7 +185,7 @@ BOOST_AUTO_TEST_CASE(nothing_runs_before_the_start) {
     BOOST_TEST(transfer.ec == errc::not_running);
     for (auto const& ec : {write.ec, read.ec, transfer.ec})
         BOOST_TEST(
-            quorate::message_of(ec).starts_with("the node was not started: call async_bootstrap"));
+            quorate::message_of(ec).starts_with("the node was not started: call async_start"));
 }
 
 BOOST_AUTO_TEST_CASE(a_node_that_is_destroyed_ends_its_operations) {

@@ -242,7 +242,10 @@ BOOST_FIXTURE_TEST_CASE(the_rule_returns_after_a_fallback, sites) {
         at(1, [](auto& n, auto done) { n.async_fall_back(quorate::majority::of(1, 2), done); });
     BOOST_TEST(!fallen.ec, fallen.value.text);
     BOOST_TEST(count(1).value == 2);
+    wipe(3);
     launch(3);
+    auto const replaced = replace(3);
+    BOOST_TEST(!replaced.ec, replaced.value.text);
     auto const back = adopt({{1}, {2}, {3}});
     BOOST_TEST(!back.ec, back.value.text);
     BOOST_TEST((commit({1, 3}) && !commit({1, 2})));

@@ -105,9 +105,8 @@ BOOST_AUTO_TEST_CASE(certificates_are_replaced_while_clients_are_connected) {
     e.make("server", "other");
     e.replace("server.crt");
     e.nodes[1].signal(SIGHUP);  // the key is still the old one
-    BOOST_TEST(eventually([&] {
-        return e.nodes.logs().find("the previous contents stay in use") != std::string::npos;
-    }));
+    BOOST_TEST(eventually(
+        [&] { return e.nodes.logs().find("nothing new is in use") != std::string::npos; }));
     BOOST_TEST(e.connects());
     e.replace("server.key");
     e.nodes[1].signal(SIGHUP);

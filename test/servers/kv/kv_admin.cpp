@@ -149,8 +149,7 @@ BOOST_AUTO_TEST_CASE(sighup_revokes_a_token) {
 
     write_secret(c.path("access"), "ann read token " + first + "\ndamaged\n");
     c[1].signal(SIGHUP);
-    BOOST_TEST(
-        eventually([&] { return contains(c[1].output(), "the previous contents stay in use"); }));
+    BOOST_TEST(eventually([&] { return contains(c[1].output(), "nothing new is in use"); }));
     BOOST_TEST(status_for(first) == "200");
 
     write_secret(c.path("access"), "ann read token " + second + "\n");

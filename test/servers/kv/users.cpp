@@ -180,9 +180,8 @@ BOOST_AUTO_TEST_CASE(who_is_taken_from_the_file_is_out_at_once) {
     std::ofstream{g.file, std::ios::app} << "broken\n";
     ca.of_node(1, 60);
     g.nodes[1].signal(SIGHUP);
-    BOOST_TEST(eventually([&] {
-        return g.nodes.logs().find("the previous contents stay in use") != std::string::npos;
-    }));
+    BOOST_TEST(eventually(
+        [&] { return g.nodes.logs().find("nothing new is in use") != std::string::npos; }));
     BOOST_TEST(say(eye, {"PING"}) == "PONG");
     BOOST_TEST(
         eventually([&] { return expires() > soon; }));  // the certificate is read all the same

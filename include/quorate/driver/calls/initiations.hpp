@@ -98,7 +98,8 @@ auto initiate(Initiation begin, Token& token, Args&&... args) {
 template <class Quorum>
 Quorum majority_of(std::vector<first_member> const& members) {
     static_assert(std::constructible_from<Quorum, majority>,
-                  "async_bootstrap: this node's quorum type cannot hold a majority; pass a quorum "
+                  "async_start, async_bootstrap: this node's quorum type cannot hold a majority; "
+                  "pass a quorum "
                   "system after the list of members");
     std::vector<node_id> ids;
     for (auto const& m : members)

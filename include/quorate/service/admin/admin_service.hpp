@@ -237,7 +237,8 @@ private:
             policy.hosts = hosts;
         }
         auto verdict = context_.routes.judge(head, client, policy);
-        if (!verdict.answer && !access_ && !options_.trust_network && administers(verdict.match))
+        if (!verdict.answer && !access_ && !options_.trust_network && verdict.match.row &&
+            verdict.match.row->needs == right::admin)
             verdict.answer = refuse_unless_owner(head, user_of(client.ends), options_.hosts);
         return verdict;
     }

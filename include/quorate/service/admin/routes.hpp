@@ -144,11 +144,6 @@ inline std::optional<http_response> refuse_method(route_row const& row, http_hea
                      codecs::concat({"Allow: ", allowed, "\r\n"}));
 }
 
-/// Whether the route is an operator's, and changes the cluster or hands out its data.
-inline bool administers(route_match const& found) {
-    return found.row && found.row->needs == right::admin && !found.set->judge;
-}
-
 struct route_list {
     route_layout layout{};
     std::vector<route_set> sets{};

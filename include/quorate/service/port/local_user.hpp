@@ -120,10 +120,10 @@ inline local_user user_of(connection_ends const&) { return local_user::unknown; 
 inline std::string refuse_local_user(local_user who, std::string const& login_flag) {
     if (who == local_user::owner) return "";
     return "without " + login_flag + ", only the server's own user and root may do this" +
-           (who == local_user::other
-                ? ": run the command as one of them, or"
-                : ", and the system does not tell who has connected, which needs Linux and "
-                  "AF_NETLINK:") +
+           (who == local_user::other ? ": run the command as one of them, or"
+                                     : ", and this client's user is unknown, because it is on "
+                                       "another host or the server "
+                                       "cannot use Linux's AF_NETLINK:") +
            " start the server with " + login_flag +
            ", or with --trust-network if you trust everybody who can reach it";
 }

@@ -217,7 +217,7 @@ inline constexpr char const* port_tls_help =
     t.add(unknown_status_flag(o.unknown_status));
 }
 
-/// Who may use the HTTP port that has the operator's routes. `port` is the flag of that port, and
+/// Who may use the HTTP port that has the operator's routes. `port` is the flag of that port.
 [[gnu::cold]] inline void add_access_flags(flag_table& t, process_options& o,
                                            std::string const& port) {
     auto const read_host = [&o](std::string const& name, std::string const& value) {
