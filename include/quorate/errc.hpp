@@ -48,7 +48,7 @@ enum class errc : std::uint8_t {
     transfer_failed,
     /// The named node is not a voter, or is a witness and so cannot lead.
     unknown_node,
-    /// The new member does not answer. Start it with `async_join`, and check its address and
+    /// The new member does not answer. Start it with `async_start`, and check its address and
     /// firewall.
     node_not_found,
     /// The leader has committed nothing yet, its cluster is pending, or too many voters are

@@ -131,8 +131,9 @@ struct initial_state {
         if (has_data)
             return {errc::store_foreign,
                     "this node's state machine is not empty, and its cluster has no snapshot to "
-                    "replace that data; start this node with an empty state machine, whose "
-                    "has_data is false"};
+                    "replace that data; if the log may lack any of it, take a snapshot with the "
+                    "program that wrote it; otherwise move it to a safe place, and start this node "
+                    "with an empty state machine, whose has_data is false"};
         if (is_hosted || !has_other_size(cluster)) return {};
         return {errc::store_foreign,
                 "this node's initial state differs from the one with which its cluster began; "
