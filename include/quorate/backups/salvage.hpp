@@ -51,9 +51,10 @@ std::pair<salvaged, failure> salvage_node(driver::hosted_machine& machine,
 /// `skip` must list exactly the commands on which `apply` throws or that do not decode. A skipped
 /// write of a session counts as given up. `restore` then makes a new cluster from the file `path`.
 ///
-/// `options` are the node's. Its entries and snapshots do not change, but opening the log counts as
-/// a start. `factory` makes the machines; a durable one must have an empty, temporary database. The
-/// log is applied once more for each command that fails.
+/// `options` are the node's. Its entries and states do not change, but opening them counts as a
+/// start, which converts snapshots of another file policy. `factory` makes the machines; a durable
+/// one must have an empty, temporary database. The log is applied once more for each command that
+/// fails.
 ///
 /// Blocks the calling thread, and throws what `factory` throws at first. Errors: machine_failed (a
 /// failing command is not in `skip`; the result's `skipped` lists those that were found),

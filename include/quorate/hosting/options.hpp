@@ -110,10 +110,10 @@ struct host_options {
     /// it for large states, to save them less often. At least `node.entry_bytes_max`.
     std::uint64_t group_log_bytes_max = 256U << 20U;
     /// A state of up to this many bytes stays in memory, and goes to the shared log when its
-    /// group's log is cut. After a restart, newer small snapshots are gone, also those of
-    /// `async_take_snapshot`, and the log is applied instead. A larger state is a file, and so are
-    /// all later states of that replica, and all states of a durable machine. 0: always files.
-    /// At most 1 MiB.
+    /// group's log is cut. After a restart, newer small snapshots are gone, and the log is applied
+    /// instead. Of those of `async_take_snapshot`, only a group's first survives a clean stop. A
+    /// larger state is a file, and so are all later states of that replica, and all states of a
+    /// durable machine. 0: always files. At most 1 MiB.
     std::uint64_t small_state_bytes_max = 64U << 10U;
     /// How many jobs on snapshots are posted to `disk` at a time. As many again may save or load
     /// states of more than 1 MiB. At least 1. The log never waits for a thread if `disk` has twice

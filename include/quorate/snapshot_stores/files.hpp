@@ -53,12 +53,14 @@ public:
           former_files_{std::move(o.former_files)},
           directory_{log_stores::resolved<Files>(std::move(o.directory))} {}
 
-    std::pair<found_snapshots, failure> open() {
+    /// `has_one_policy`: no other file policy can have written here, so what it cannot read is
+    /// damage.
+    std::pair<found_snapshots, failure> open([[maybe_unused]] bool has_one_policy = false) {
         found_snapshots found;
         std::vector<snapshot_id> unread;
         auto f = look_around(found, unread);
         if constexpr (!std::same_as<Files, log_stores::system_files>)
-            if (!f) f = convert_unread(unread, found);
+            if (!f && !has_one_policy) f = convert_unread(unread, found);
         found.whole = whole_.list();
         return {std::move(found), std::move(f)};
     }

@@ -64,7 +64,7 @@ public:
 private:
     std::pair<found_snapshots, failure> open_directory() {
         store_ = std::make_unique<files<Files>>(options_);
-        auto result = store_->open();
+        auto result = store_->open(true);  // a host's snapshots have always had its log's policy
         if (result.second) store_.reset();
         return result;
     }

@@ -85,6 +85,19 @@ struct database : in_place {
     std::uint64_t sync_commits() const { return to->calls += "sync ", 8; }
 };
 
+/// It is not imported, and saves a setting of its node.
+struct database_with_setting : database {
+    static constexpr bool loads_in_place = false;
+    database_with_setting fresh() const { return *this; }
+    void save(quorate::writer& out) const { out(to->total, setting); }
+    void load(quorate::reader& in) const {
+        in(to->total);
+        in.u64();
+    }
+    static bool has_data() { return false; }
+    std::uint64_t setting = 0;
+};
+
 /// It has all that must work together with files: sessions, time, a release and a digest. Its files
 /// differ between nodes, and hold the position of the one that saves them.
 struct checkpoints {
@@ -282,6 +295,27 @@ BOOST_AUTO_TEST_CASE(snapshots_on_demand_exist_only_while_a_member_needs_one) {
     BOOST_TEST(stores[3].loads == 2);
     BOOST_TEST(c.until(keeps_none));
     BOOST_TEST(c[1].status().not_compared);
+}
+
+// (rule: initial-states-agree)
+BOOST_AUTO_TEST_CASE(a_new_member_that_refuses_the_first_entry_gets_a_snapshot_on_demand) {
+    tills stores;
+    embedded_cluster<database_with_setting> c{
+        [&](std::uint64_t id) {
+            return database_with_setting{{{{&stores[id]}}}, id};
+        },
+        2};
+    auto const ignore = [](auto const&...) {};
+    c.configure = [](auto& o) { o.snapshots_on_demand = true; };
+    auto first = c.options(1, c);
+    c.configure(first);
+    c.make(1, std::move(first), c.machine_of(1));
+    c[1].async_bootstrap({c.list().front()}, ignore);
+    c.write(7);
+    c.launch(2);
+    c[1].async_add({{2}, c.address(2)}, ignore);
+    BOOST_TEST(c.until([&] { return stores[2].total == 7; }));
+    BOOST_TEST(c[2].status().base.value != 0U);
 }
 
 BOOST_AUTO_TEST_CASE(snapshots_on_demand_need_a_database) {

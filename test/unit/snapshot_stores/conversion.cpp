@@ -8,6 +8,7 @@
 #include <optional>
 #include <quorate/log_stores/file_stamp.hpp>
 #include <quorate/snapshot_stores/files.hpp>
+#include <quorate/snapshot_stores/lazy_files.hpp>
 #include <quorate/snapshot_stores/range_writer.hpp>
 #include <quorate/snapshot_stores/read_all.hpp>
 #include <quorate/testing/snapshot_sample.hpp>
@@ -165,6 +166,13 @@ BOOST_AUTO_TEST_CASE(another_key_is_not_taken_for_damage) {
     o.former_files = failing_files{keyed_files::with(2)};
     BOOST_TEST(!store{o}.open().second);
     d.check_converted();
+}
+
+BOOST_AUTO_TEST_CASE(for_a_host_what_its_policy_cannot_read_is_damage) {
+    written const d{2};
+    auto const [found, bad] =
+        snapshot_stores::lazy_files<failing_files>{{d.path(), {keyed_files::with(4)}}}.open();
+    BOOST_TEST((!bad && found.is_damaged && found.whole.empty()), bad.text);
 }
 
 BOOST_AUTO_TEST_CASE(damage_is_reported_as_such_if_the_key_reads_another_snapshot) {

@@ -85,7 +85,10 @@ public:
         if (must_leave_members(base, members)) return synced_.index;
         if (need == compaction_need::none) return std::min(previous_, members.all);
         bool const leaves_slow = compaction_need::urgent <= need && 4 * interval() < log_.used;
-        return std::min(synced_.index, leaves_slow ? members.receivers : members.present);
+        auto const needed = leaves_slow ? members.receivers : members.present;
+        // A new member that refuses the first entry gets a snapshot only once that entry is gone.
+        bool const drops_first = need == compaction_need::forced && !needed;
+        return std::min(synced_.index, drops_first ? log_index{1} : needed);
     }
 
     /// None before the first sync of this machine.
