@@ -115,7 +115,10 @@ protected:
             if (!find(id)) return name(id) + " is not a member: add it as a learner first";
         auto const all = new_voters(ids, true);
         auto value = value_for(all);
-        if (!value.system) return value.why_not;
+        bool const omits_members = named.empty() && ids.size() < wanted_.members.size();
+        if (!value.system)
+            return value.why_not +
+                   (omits_members ? "; to give other members a vote, name all voters" : "");
         wanted_.quorum = std::move(*value.system);
         store_zones(all);
         return check_new_system();
