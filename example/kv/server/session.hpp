@@ -14,6 +14,7 @@
 #include <quorate/service/port/client_stream.hpp>
 #include <quorate/service/port/drain.hpp>
 #include <quorate/service/port/listener.hpp>
+#include <quorate/service/port/local_user.hpp>
 #include <quorate/service/port/pending_commands.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 #include <quorate/transports/tls_session.hpp>
