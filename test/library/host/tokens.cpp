@@ -323,7 +323,9 @@ BOOST_FIXTURE_TEST_CASE(a_packaged_function_does_not_run_on_the_nodes_thread, fi
     auto const is_at_home = [&](quorate::error_code) {
         return io.get_executor().running_in_this_thread();
     };
-    BOOST_TEST(!node.async_transfer_leadership({1}, asio::use_future(is_at_home)).get());
+    auto at_home = node.async_transfer_leadership({1}, asio::use_future(is_at_home));
+    run_until([&] { return at_home.wait_for(0s) == std::future_status::ready; });
+    BOOST_TEST(!at_home.get());
 }
 
 BOOST_FIXTURE_TEST_CASE(hosts_and_catalogs, fixture) {

@@ -71,6 +71,7 @@ BOOST_AUTO_TEST_CASE(a_name_that_nobody_knows_yet_keeps_no_server_from_starting)
     auto const peers = nodes.peer_address(1);
     auto words = without(without(nodes.command(1), "--peer"), "--bootstrap");
     words.insert(words.end(), {"--bootstrap", "1=later.invalid" + peers.substr(peers.rfind(':'))});
+    words.emplace_back("--trust-network");  // it listens on every interface
     nodes[1] = child{words, nodes.path("log1")};
     BOOST_TEST(eventually([&] { return nodes.leader() == 1; }), nodes.logs());
 }

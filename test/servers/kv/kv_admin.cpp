@@ -121,9 +121,10 @@ BOOST_AUTO_TEST_CASE(unprotected_client_and_peer_ports_are_refused) {
     write_secret(c.path("users"),
                  "ann read " + std::string{"$6$salt$"} + std::string(86, 'a') + "\n");
     using words = std::vector<std::string>;
+    auto const peer = c.peer_address(1);
     for (auto const& [flags, remedy] :
          {std::pair{words{"--client", "0.0.0.0:0"}, "pass --client-tls and --users"},
-          {words{"--peer", "0.0.0.0:1", "--advertise", "127.0.0.1:1"}, "pass --peer-tls"},
+          {words{"--peer", "0.0.0.0" + peer.substr(peer.rfind(':'))}, "pass --peer-tls"},
           {words{"--users", c.path("users")}, "bypass --users"}}) {
         auto const refused = run_with(c, flags);
         BOOST_TEST((refused.code == 1 && refused.says(remedy)), refused.text);

@@ -13,7 +13,7 @@ import sys
 
 from cluster import ROOT, SERVE, Server, endpoint, run, temporary_folder, until
 
-WARNING = "stay in use"
+WARNING = "; nothing new is in use"
 ADA, BOB = "a" * 64, "b" * 64
 
 
