@@ -66,7 +66,8 @@ def service() -> None:
 
 def host() -> None:
     with owned(HOST) as server:
-        server.start("--found", server.member(), "--create", 1, "--stable-after", 1100).await_ready()
+        server.start("--found", server.member(), "--create", 1, "--stable-after", 1100)
+        server.await_ready()
         until("the group", lambda: server.ask("/v1/groups/1/queries/count", {})[0] == 200)
         check_users(CTL, server.at, "backup host{}.backup", "autopilot pause")
         assert not refusal(OTHER, CTL, "--at", server.at, "groups")
