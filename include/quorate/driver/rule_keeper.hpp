@@ -87,13 +87,13 @@ template <class Quorum>
                                      std::string const& zone) {
     if (!driver::depends_on_zone(rule, e, self, zone) || !driver::follows_rule(rule, e)) return {};
     auto const stored = e.placement_of(self).zone;
-    return {errc::option_invalid,
-            codecs::concat({"this node was started in zone ", zone,
-                            ", but the program's rule counts it in zone ", stored,
-                            "; start it with --zone ", stored,
-                            ". To move it, next run `quoratectl zone ", self.value, " ", zone,
-                            "`, and change the flag last; in C++, set first_member::zone, and move "
-                            "it with async_change_membership"})};
+    return {
+        errc::option_invalid,
+        codecs::concat(
+            {"this node was started in zone ", zone, ", but the program's rule counts it in zone ",
+             stored, "; start it with --zone ", stored, ". To move it, next run `quoratectl zone ",
+             self.value, " ", zone, "`, and change the flag last; in C++, set first_member::zone",
+             ", and move it with async_change_membership"})};
 }
 
 /// Gives a new cluster the rule's value, or else leaves it pending with this sole voter.

@@ -389,7 +389,8 @@ BOOST_FIXTURE_TEST_CASE(a_busy_session_answers_on_the_nodes_executor, fixture) {
     auto const second = session.async_propose(tally::command{}, patience, asio::deferred)(
         asio::deferred(record_step{&seen}))(asio::use_future);
     expect("use_future", errc::session_busy);
-    BOOST_TEST(!error_of(std::move(first)));
+    auto const error = error_of(std::move(first));
+    BOOST_TEST(!error);
 }
 
 BOOST_FIXTURE_TEST_CASE(the_patience_of_a_deferred_write_counts_from_its_start, fixture) {
