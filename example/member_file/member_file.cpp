@@ -7,7 +7,7 @@
 //     2=127.0.0.1:7102
 //     3=127.0.0.1:7103
 //
-// It counts once, and stops at the end of its standard input.
+// It adds 1 to the counter, and runs until the end of its standard input.
 #include <boost/asio/use_future.hpp>
 #include <exception>
 #include <fstream>
