@@ -56,7 +56,7 @@ endif()
 # gets the code that has threads.
 quorate_stage(quick)
 set(threaded_node admin_server autopilot_threads background_saves deferred_apply instantiation
-    late_signal real server threaded tokens)
+    late_signal real server snapshot_thread threaded tokens)
 list(TRANSFORM threaded_node REPLACE .+ "library/node/\\0.cpp")
 quorate_suite(node_tests 1200 library/node EXCEPT ${elsewhere} LINK quorate::service
     TSAN ${threaded_node})

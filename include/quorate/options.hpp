@@ -37,6 +37,7 @@ struct core_options {
     /// A follower campaigns without waiting for the election timeout if its leader has restarted,
     /// or has closed its connection and refuses a new one. Resetting all connections of a healthy
     /// leader can then cause an election, at most once per leader in ten election timeouts.
+    /// After a restart of all voters, they also elect a leader as soon as they have met.
     bool fast_failover = true;
 };
 

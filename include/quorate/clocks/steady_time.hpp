@@ -9,6 +9,8 @@
 
 namespace quorate::inline v1::clocks {
 
+struct boottime;
+
 /// The clock for production: std::chrono::steady_clock, and Asio's timer over it. It has no state,
 /// so all copies are the same.
 struct steady {

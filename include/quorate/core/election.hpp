@@ -7,6 +7,7 @@
 #include <optional>
 #include <quorate/core/failover.hpp>
 #include <quorate/core/office.hpp>
+#include <quorate/core/restart.hpp>
 #include <quorate/core/state.hpp>
 #include <utility>
 
@@ -27,7 +28,8 @@ namespace quorate::inline v1::core {
 template <class Rules>
 void ask_for_votes(state<Rules>& s, candidate& c, effects& out) {
     bool const is_early = is_failing_over(s);
-    c.ask_at = is_early ? early_retry_at(s) : s.now + s.options.heartbeat_interval;
+    auto const pause = s.options.heartbeat_interval / (c.is_restart ? 8 : 1);
+    c.ask_at = is_early ? early_retry_at(s) : s.now + std::max(pause, duration{1});
     for (std::size_t at = 0; at < s.voters.members().size(); ++at) {
         bool const answered = !is_early && c.answers[at] != candidate::answer::none;
         if (!s.voters.is_voter(at) || s.is_self(at) || answered) continue;
@@ -73,6 +75,18 @@ void start_pre_vote(state<Rules>& s, bool transfer, effects& out) {
     count_vote(s, s.self, candidate::answer::granted, out);
 }
 
+/// See restart.hpp. The election timer keeps running, in case that a voter does not come back.
+template <class Rules>
+void start_restart_vote(state<Rules>& s, effects& out) {
+    s.restart_vote_at.reset();
+    if (s.disk || !s.may_campaign()) return;
+    auto const election_at = s.election_at;
+    begin_campaign(s, {.wanted = s.next_term(), .follows = {}, .is_restart = true, .answers = {}},
+                   out);
+    s.election_at = election_at;
+    count_vote(s, s.self, candidate::answer::granted, out);
+}
+
 /// Campaigns in this node's next term. It asks for votes at once, so that all disks write at the
 /// same time. It takes office when its own vote is durable, see candidate::stored. `transfer`: this
 /// node's leader wants it.
@@ -110,7 +124,7 @@ void count_vote(state<Rules>& s, member_id voter, candidate::answer answer, effe
     if (at) c.answers[*at] = answer;
     bool const elected =
         s.voters.elects([&](std::size_t i) { return c.answers[i] == candidate::answer::granted; });
-    if (!elected) return;
+    if (!elected || (c.is_restart && !have_all_granted(s, c))) return;
     if (!c.pre) {
         if (c.stored) become_leader(s, out);
         return;
@@ -143,7 +157,9 @@ bool hears_its_leader(state<Rules> const& s, follower const& f) {
 template <class Rules>
 void on_election_timer(state<Rules>& s, effects& out) {
     auto const* c = std::get_if<candidate>(&s.office);
-    if (c && c->follows && hears_its_leader(s, *c->follows)) {
+    if (s.restart_vote_at && s.now < s.election_at) {
+        start_restart_vote(s, out);
+    } else if (c && c->follows && hears_its_leader(s, *c->follows)) {
         stop_asking(s, out);  // the pre-vote that its leader wanted got no quorum
     } else if (c && s.disk) {
         reset_election_timer(s);
@@ -208,6 +224,7 @@ void on(state<Rules>& s, message const& m, messages::pre_vote const& ask, effect
     bool const content = !wanted && follows_a_living_leader(s, m.from);
     bool const may_win = term_fits && is_up_to_date(s, ask.last) && !content && !s.is_repairing();
     bool const granted = may_win && support_pre_vote(s, m.from, ask.last, out);
+    if (granted) yield_restart_vote(s, m.from, ask.last, out);
     out.messages.push_back(reply(
         s, m,
         messages::vote_reply{s.ballot.term, ask.round, true, granted, removal_of(s, m.from)}));

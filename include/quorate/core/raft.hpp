@@ -26,6 +26,7 @@
 #include <quorate/core/read_index.hpp>
 #include <quorate/core/replication.hpp>
 #include <quorate/core/rest.hpp>
+#include <quorate/core/restart.hpp>
 #include <quorate/core/rules.hpp>
 #include <quorate/core/snapshot_progress.hpp>
 #include <quorate/core/stall.hpp>
@@ -119,6 +120,7 @@ public:
         // A node always starts as a follower. A leader that resumed its office would use its term
         // and its indexes a second time, for other entries (rule: vote-once-per-term; Z07).
         reset_election_timer(s_);
+        allow_restart_vote(s_);
         // A node that needs no other vote campaigns at once: that disturbs nobody.
         if (s_.voters.elects([&](std::size_t at) { return s_.is_self(at); })) s_.election_at = now;
         // Any other node cannot win before it has met a peer.
@@ -391,6 +393,7 @@ public:
         checked_step const step{s_};
         s_.now = now;
         on_peer_answered(s_, who, start, out);
+        plan_restart_vote(s_);
     }
 
     // Rest (rest.hpp).
@@ -746,7 +749,8 @@ private:
         s_.fallback->advance(s_, out);
     }
     instant campaign_at() const {
-        auto const at = std::min(s_.election_at, early_campaign_at(s_));
+        auto const at = std::min(
+            {s_.election_at, early_campaign_at(s_), s_.restart_vote_at.value_or(instant::max())});
         if constexpr (Rests) return std::max(at, s_.rest.until);
         else return at;
     }

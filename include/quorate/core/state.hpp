@@ -86,6 +86,7 @@ struct candidate {
     /// Set in a pre-vote that the node's leader wanted: the node goes on following that leader.
     std::optional<follower> follows;
     bool transfer = false;        ///< the node's leader wanted this campaign
+    bool is_restart = false;      ///< see restart.hpp
     std::vector<answer> answers;  ///< by position in state::voters, one for each member
     instant ask_at{};             ///< when it asks those again that have not answered
     /// Of a vote: this node's own is durable, and so is the end of the log that it named. Before
@@ -282,6 +283,9 @@ struct state {
     /// A leader's append, heartbeat or snapshot offer clears it.
     on_demand<core::failover> failover;
     std::vector<suspicion> suspicions;  ///< at most one for each leader
+    /// When a restarted node asks for pre-votes early (restart.hpp); `instant::max()` until a peer
+    /// has answered. Set only while the first election timer of this run is running.
+    std::optional<instant> restart_vote_at;
     [[no_unique_address]] lease_notes_of<Rules> leases;
     [[no_unique_address]] rest_state_of<Rules> rest;
 
@@ -503,6 +507,7 @@ void reset_election_timer(state<Rules>& s, duration longer = {}) {
     auto const span = static_cast<std::uint64_t>(s.options.election_timeout.count());
     auto const extra = static_cast<duration::rep>(codecs::splitmix64(s.random) % span);
     s.election_at = s.now + s.options.election_timeout + duration{extra} + longer;
+    s.restart_vote_at.reset();
 }
 
 }  // namespace quorate::inline v1::core

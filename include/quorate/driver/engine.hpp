@@ -25,6 +25,7 @@
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/pilot_support.hpp>
 #include <quorate/driver/replica.hpp>
+#include <quorate/driver/snapshot_thread.hpp>
 #include <quorate/driver/sync_signal.hpp>
 #include <quorate/driver/waiters/proposals.hpp>
 #include <quorate/driver/waiters/status_waiters.hpp>
@@ -200,6 +201,7 @@ private:
     replica<Policies> replica_;
     alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     [[no_unique_address]] signal_type signal_;
+    snapshot_thread thread_;
     boost::intrusive_ptr<job_memory> job_memory_[lane_count];  ///< made when a lane is first used
     boost::intrusive_ptr<job_memory> apply_memory_;            ///< for `on_applied`
 };
@@ -273,6 +275,7 @@ void running_engine<Policies>::complete_batch(gathered* calls) {
     mail_.end_batch();
     set_alarm();
     if (!replica_.is_open() && !signal_.is_awaited()) signal_.close();
+    if (!replica_.is_open() && !replica_.has_snapshot_job()) thread_.end();
     replica_.end_batch();
     if constexpr (can_rest<Policies>)
         if (!is_batch_due_ && (replica_.is_idle() || replica_.take_settled())) release_memory();
@@ -342,6 +345,10 @@ void running_engine<Policies>::start_job(lane which) {
             return Policies::post_snapshot_job(options_, std::move(job), replica_.has_large_state(),
                                                &unknown);
     }
+    if constexpr (allows_snapshot_thread<Policies>)
+        if (!options_.disk && !replica_.needs_machine_executor(which) &&
+            replica_.is_library_job(which) && thread_.start(link_.executor().context()))
+            return thread_.post(std::move(job));
     if (where) boost::asio::post(*where, std::move(job));
     else boost::asio::post(link_.executor(), std::move(job));
 }
@@ -362,6 +369,7 @@ void running_engine<Policies>::set_alarm() {
 template <class Policies>
 void running_engine<Policies>::on_context_gone() {
     link_.cut();
+    thread_.end();
     link_.release();
     alarm_.close();
     signal_.close();

@@ -260,6 +260,9 @@ public:
         if (which == lane::disk) return disk_.call() == disk_call::open;
         return which == lane::save && snapshots_.uses_machine();
     }
+    /// Whether that job is one on snapshots that calls no function of the program's state machine.
+    bool is_library_job(lane which) const { return !snapshots_.calls_program(which); }
+    bool has_snapshot_job() const { return snapshots_.is_busy(); }
     /// Where `run(lane::machine)` was called: see machine_lane.
     machines::apply_signal* pending_apply() const { return machine_.pending_apply(); }
     /// See snapshots::queue().

@@ -125,6 +125,19 @@ public:
     failure write(file& f, std::uint64_t offset, std::span<bytes_view const> parts);
     failure read(file const& f, std::uint64_t offset, std::span<std::byte> into, std::size_t& got);
     failure sync(file& f);
+#ifdef __linux__
+    /// Writes this range of the file to the device, and waits for that, without making it durable.
+    /// A failure is final, like that of `sync`, which would not report it again.
+    failure write_back(file& f, std::uint64_t offset, std::uint64_t size) {
+        constexpr unsigned how =
+            SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER;
+        if (::sync_file_range(f.descriptor(), static_cast<std::int64_t>(offset),
+                              static_cast<std::int64_t>(size), how) == 0)
+            return {};
+        // Some sandboxes lack the call; `sync` then writes everything.
+        return errno == ENOSYS || errno == EPERM ? failure{} : refused(f.path(), "sync", errno);
+    }
+#endif
     failure size(file const& f, std::uint64_t& out);
     /// The first place from `offset` on that may have anything but zeros: it looks for no data in
     /// the holes of the file.

@@ -62,11 +62,13 @@ struct node_options {
     typename Policies::clock clock{};
     typename Policies::entropy entropy{};
     typename Policies::observer observer{};
-    /// Where the log is written, one call at a time, and where snapshots are saved, loaded and read
-    /// for other nodes. Give the executor of an `asio::thread_pool`: then an fsync does not hold up
-    /// the network. It should have two threads at least: with one, the log waits as long as a
-    /// snapshot is being saved. Default: the node's own executor. Whatever runs it must be stopped
-    /// before the context of the node's executor is destroyed.
+    /// It writes the log, one call at a time, and saves, loads and reads snapshots. Pass the
+    /// executor of an `asio::thread_pool`, so that an fsync does not block the network. The pool
+    /// should have at least two threads: with one, the log waits while a snapshot is saved. Stop
+    /// the pool before you destroy the context of the node's executor.
+    ///
+    /// By default, the node's executor does this work, except that the node starts a thread for
+    /// the work on snapshots that calls none of your functions (doc/options.md).
     std::optional<typename Policies::blocking_executor> disk{};
     /// Where the state machine runs: `apply` and queries, one at a time and in order. Give an
     /// executor of its own, likewise, if one command or query may take longer than a few

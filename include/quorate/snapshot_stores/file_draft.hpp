@@ -92,6 +92,9 @@ public:
                            : put(layout_.place_of(c.number), front.view(), c.bytes);
         return end_chunk(c);
     }
+    /// Leaves all waiting for the disk to `seal`, if the system can write back a file in pieces.
+    /// Call it before the first `write`.
+    void postpone_syncs() { is_postponing_ = can_write_back && !linking_; }
     /// Lets `link_range` reuse the checksums of this snapshot, which must be in the same store.
     void reuse_from(snapshot_id const& previous) {
         if (linking_) linking_->reuse_from(*this, previous);
@@ -159,6 +162,10 @@ public:
         if (failed_) return failed_;
         encode_foot(foot, order_.digest());
         failed_ = put(layout_.foot_of(order_.digest()) - ranges_.bytes(), foot.view(), {});
+        if constexpr (can_write_back)
+            for (std::uint64_t at = 0; !failed_ && is_postponing_ && unsynced_bytes_max < unsynced_;
+                 at += unsynced_bytes_max, unsynced_ -= unsynced_bytes_max)
+                failed_ = files_.write_back(file_, at, unsynced_bytes_max);
         if (!failed_) failed_ = sync();
         return failed_;
     }
@@ -169,8 +176,11 @@ private:
     template <class, auto, auto>
     friend class range_writer;
 
+    static constexpr bool can_write_back =
+        requires(Files& files, typename Files::file& f) { files.write_back(f, 0, 0); };
+
     failure end_chunk(snapshot_chunk const& c) {
-        if (!failed_ && unsynced_bytes_max <= unsynced_) failed_ = sync();
+        if (!failed_ && !is_postponing_ && unsynced_bytes_max <= unsynced_) failed_ = sync();
         if (!failed_) order_.add(c);
         return failed_;
     }
@@ -209,6 +219,7 @@ private:
                                                                                           nullptr};
     typename Files::file range_file_{};  // that is being received
     std::uint64_t unsynced_ = 0;         // bytes
+    bool is_postponing_ = false;
     failure failed_;
 };
 

@@ -62,6 +62,9 @@ public:
     failure write(snapshot_chunk const& c) {
         return codecs::match(of_, [&](auto& d) { return d.write(c); });
     }
+    void postpone_syncs() {
+        if (auto* const file = std::get_if<0>(&of_)) file->postpone_syncs();
+    }
     void reuse_from(snapshot_id const& previous) {
         if (auto* const file = std::get_if<0>(&of_)) file->reuse_from(previous);
     }

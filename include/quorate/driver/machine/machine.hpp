@@ -447,6 +447,7 @@ public:
     }
     /// The same in two steps, of which only the second calls the machine.
     void postpone_level(std::uint32_t level) { postponed_level_ = level; }
+    bool has_postponed_level() const { return postponed_level_.has_value(); }
     failure use_postponed_level() {
         if (!postponed_level_) return {};
         return call_machine([] { return "was told the cluster's level"; },

@@ -151,6 +151,7 @@ struct machine_traits {
     bool has_digest;            ///< `state_digest`
     bool is_canonical;          ///< equal states are saved as equal bytes
     bool has_exact_digest;      ///< see driver::has_exact_digest
+    bool is_saved_by_library;   ///< see driver::is_saved_by_library
 
     bool is_comparable() const { return has_digest || is_canonical; }
 
@@ -338,12 +339,26 @@ auto answer_of() {
     else return std::type_identity<bool>{};
 }
 
-/// Whether a part of `T` has the program's own `encode`.
-template <class T, class Shape = codecs::shape<typename codecs::encoded_as<T>::type>>
+/// Whether a part of `T` has the program's own `encode` or, if `CountsEnums`, its `is_known`.
+template <class T, bool CountsEnums,
+          class Shape = codecs::shape<typename codecs::encoded_as<T>::type>>
 constexpr bool has_own_encoding() {
-    return Shape::is == codecs::kind::hook || []<class... Part>(codecs::type_list<Part...>) {
-        return (has_own_encoding<Part>() || ...);
-    }(typename Shape::parts{});
+    if constexpr (CountsEnums && std::is_enum_v<T>) return codecs::checked_enum<T>;
+    else
+        return Shape::is == codecs::kind::hook || []<class... Part>(codecs::type_list<Part...>) {
+            return (has_own_encoding<Part, CountsEnums>() || ...);
+        }(typename Shape::parts{});
+}
+/// The same for the results of a machine, which sessions keep in the state.
+template <class Own, bool CountsEnums>
+constexpr bool has_own_result_encoding() {
+    return []<class... Command>(codecs::type_list<Command...>) {
+        return has_own_encoding<machines::value_of<machines::shared_result_of<Own>>,
+                                CountsEnums>() ||
+               (has_own_encoding<typename decltype(own_result_of<Own, Command>())::type,
+                                 CountsEnums>() ||
+                ...);
+    }(machines::alternatives_of<typename Own::command>{});
 }
 
 /// Whether replicas certainly differ if their snapshots' digests do. The program's own `save` or
@@ -352,14 +367,19 @@ template <class Machine, class Own>
 constexpr bool has_exact_digest() {
     if constexpr (machines::has_state_digest<Own> || machines::embeds_machine<Own>) return true;
     else if constexpr (!loaded_by_library<Machine, Own>) return false;
-    else if constexpr (has_own_encoding<Own>()) return false;
-    else
-        return []<class... Command>(codecs::type_list<Command...>) {
-            // Sessions keep results in the state.
-            return !has_own_encoding<machines::value_of<machines::shared_result_of<Own>>>() &&
-                   !(has_own_encoding<typename decltype(own_result_of<Own, Command>())::type>() ||
-                     ...);
-        }(machines::alternatives_of<typename Own::command>{});
+    else if constexpr (has_own_encoding<Own, false>()) return false;
+    else return !has_own_result_encoding<Own, false>();
+}
+
+/// Whether freezing and saving the state call no function of the program.
+template <class Machine, class Own>
+constexpr bool is_saved_by_library() {
+    if constexpr (!loaded_by_library<Machine, Own> || machines::freezes<Own> ||
+                  machines::has_state_digest<Own> || damage_reporting_machine<Own>)
+        return false;
+    else if constexpr (has_own_encoding<Own, true>()) return false;
+    else if constexpr (wrapping_machine<Machine>) return !has_own_result_encoding<Own, true>();
+    else return true;
 }
 
 /// Searches the commands, results, queries and answers, and a state that is saved automatically.
@@ -453,6 +473,7 @@ constexpr machine_traits traits_of() {
     traits.defers = machines::applies_in_two_steps<Machine>;
     traits.has_digest = machines::has_state_digest<machines::unwrapped_type<Machine>>;
     traits.has_exact_digest = has_exact_digest<Machine, own>();
+    traits.is_saved_by_library = is_saved_by_library<Machine, own>();
     traits.is_canonical = machines::saves_canonically<own>;
     if constexpr (has_state_outline<own> || in_place_machine<own>)
         traits.check_state_version = check_state_version<Machine>;

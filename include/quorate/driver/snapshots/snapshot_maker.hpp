@@ -26,18 +26,19 @@
 
 namespace quorate::inline v1::driver {
 
-/// Saves the state of this node's machine. What blocks is a job, as in snapshot_receiver. There are
-/// two: the first freezes the state, and the second saves what was frozen while commands are
-/// applied. Without `freeze`, the first writes the state while the machine is paused, and the
-/// second makes it durable while commands are applied.
+/// Saves the state of this node's machine. What blocks is a job, as in snapshot_receiver. The first
+/// job freezes the state, and the second saves what was frozen while commands are applied. Without
+/// `freeze`, the first writes the state while the machine is paused, and the second makes it
+/// durable while commands are applied. A last job may load the snapshot on trial.
 template <class Policies>
 class snapshot_maker {
     using store_type = typename Policies::snapshot_store;
     using draft = typename store_type::draft;
 
 public:
-    snapshot_maker(snapshot_shelf<Policies>& shelf, bool freezes)
-        : shelf_{shelf}, freezes_{freezes} {}
+    /// `blocks_node`: a frozen state is written on the node's executor, so another job syncs it.
+    snapshot_maker(snapshot_shelf<Policies>& shelf, bool freezes, bool blocks_node = false)
+        : shelf_{shelf}, freezes_{freezes}, syncs_later_{!freezes || blocks_node} {}
 
     bool is_busy() const { return job_ != job::none; }
     /// Is a job under way? Between two jobs the maker is busy, and none is.
@@ -48,6 +49,12 @@ public:
     bool handles_whole_state() const { return job_ != job::freeze; }
     /// Must the machine rest?
     bool uses_machine() const { return job_ == job::freeze || (job_ == job::save && !freezes_); }
+    /// Whether the job may call a function that the program wrote for its state machine.
+    bool calls_program(hosted_machine const& machine) const {
+        if (job_ == job::finish || job_ == job::verify) return false;
+        return job_ == job::trial || !machine.traits().is_saved_by_library ||
+               (uses_machine() && machine.has_postponed_level());
+    }
 
     /// The next job is the first one for this snapshot. Preconditions: no other snapshot is being
     /// made, and the machine is not busy. `before` is the one before this, if there is one.
@@ -88,19 +95,21 @@ public:
                 record_digest(machine.traits(), digest_, head_);
             }
             if (job_ == job::freeze) return timed(clock, [&] { return machine.freeze(); });
+            if (job_ == job::trial) return check_loads(machine);
             return job_ == job::save ? save(machine, clock) : finish(machine);
         });
         if (!failed_) return;
         draft_.reset();
         // The store may have refused to begin. What was frozen may take as much memory as the state
         // at work, so it does not wait for the next snapshot.
-        if (job_ != job::finish) machine.drop_frozen();
+        if (job_ == job::freeze || job_ == job::save) machine.drop_frozen();
     }
     /// True if the snapshot is made, or has failed. Otherwise the next job follows.
     bool end_job() {
         runs_ = false;
         if (!failed_ && job_ == job::freeze) job_ = job::save;
-        else job_ = draft_ ? job::finish : job::none;
+        else if (draft_) job_ = job::finish;
+        else job_ = std::exchange(needs_trial_, false) ? job::trial : job::none;
         return job_ == job::none;
     }
     /// The node stops: the snapshot under way fails soon.
@@ -129,7 +138,7 @@ public:
     std::pair<snapshot_id, failure> take_damage() { return {before_, std::exchange(damage_, {})}; }
 
 private:
-    enum class job : std::uint8_t { none, freeze, save, finish, verify };
+    enum class job : std::uint8_t { none, freeze, save, finish, trial, verify };
 
     template <class Call>
     failure timed(hosts_clock clock, Call call) {
@@ -144,6 +153,8 @@ private:
         if (auto f = shelf_.use([&](store_type& s) { return s.begin(head_, to); })) return f;
         if constexpr (linking_draft<draft>)
             if (may_share_files(machine)) to.reuse_from(before_);
+        if constexpr (requires { to.postpone_syncs(); })
+            if (syncs_later_) to.postpone_syncs();
         auto const write = [&] { return driver::save(machine, to, saving_, &notes_, &limit_); };
         if (auto bad = timed(clock, write)) {
             shelf_.use([&](store_type& s) { s.abandon(to); });
@@ -151,7 +162,7 @@ private:
                 damage_ = read_before();
             return bad;
         }
-        return freezes_ ? finish(machine) : failure{};
+        return syncs_later_ ? failure{} : finish(machine);
     }
     failure finish(hosted_machine& machine) {
         // Both snapshots may share a file, whose damage must not get valid checksums.
@@ -168,9 +179,12 @@ private:
             return {};
         });
         draft_.reset();
-        if (!bad) bad = check_loads(machine);
-        if (!bad && before_.at.index && !reads_first) damage_ = read_before();
-        return bad;
+        if (bad) return bad;
+        if (before_.at.index && !reads_first) damage_ = read_before();
+        needs_trial_ =
+            machine.traits().allows_trial_load &&
+            (made_.digest.bytes < machine.traits().trial_load_bytes || notes_.has_invalid);
+        return {};
     }
     bool may_share_files(hosted_machine const& machine) const {
         return machine.traits().linking && before_.at.index;
@@ -185,9 +199,6 @@ private:
     }
     /// Removes the new snapshot if the machine cannot load it (rule: saved-states-load).
     failure check_loads(hosted_machine& machine) {
-        auto const& traits = machine.traits();
-        bool const is_due = made_.digest.bytes < traits.trial_load_bytes || notes_.has_invalid;
-        if (!is_due || !traits.allows_trial_load) return {};
         auto bad = load_on_trial(machine);
         // A node that stops keeps its older snapshot, and its next start tries this one.
         if (!bad || bad.code == errc::cancelled || saving_.must_end) return {};
@@ -222,6 +233,8 @@ private:
 
     snapshot_shelf<Policies>& shelf_;
     bool freezes_;
+    bool syncs_later_;
+    bool needs_trial_ = false;
     job job_ = job::none;
     bool runs_ = false;
     codecs::save_notes notes_;

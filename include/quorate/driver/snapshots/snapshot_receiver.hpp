@@ -59,6 +59,8 @@ public:
     bool is_busy() const { return job_ != job::none; }
     /// Whether a second machine exists, or is being loaded.
     bool has_machine() const { return job_ == job::load || has_leftovers_; }
+    /// Whether the job constructs, loads or destroys a second machine.
+    bool calls_machine() const { return job_ == job::load || job_ == job::discard; }
     /// Whether the next job would load a second machine.
     bool is_load_next() const { return !is_busy() && is_wanted() && next_job() == job::load; }
     /// Whether it would destroy a second database that has committed a rejected state.

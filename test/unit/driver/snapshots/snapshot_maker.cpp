@@ -39,8 +39,12 @@ BOOST_AUTO_TEST_CASE(what_was_frozen_goes_when_the_store_refuses_to_begin) {
         BOOST_TEST(!maker.end_job());
         BOOST_TEST(maker.start_job());
         maker.run(machine);
-        BOOST_TEST(maker.end_job());
         BOOST_TEST(quorate_test::counting_machine::frozen.expired());
+        if (!maker.end_job()) {  // the trial load
+            BOOST_TEST(maker.start_job());
+            maker.run(machine);
+            BOOST_TEST(maker.end_job());
+        }
         return maker.take_failure().code;
     };
     store.refuses = {errc::store_full, "no space"};
