@@ -19,6 +19,7 @@
 #include <quorate/codecs/little_endian.hpp>
 #include <quorate/codecs/obstacles.hpp>
 #include <quorate/codecs/reader.hpp>
+#include <quorate/codecs/tree_walk.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/optional_members.hpp>
 #include <ranges>
@@ -40,9 +41,15 @@ using unsigned_of =
     std::tuple_element_t<static_cast<std::size_t>(std::countr_zero(sizeof(T))),
                          std::tuple<std::uint8_t, std::uint16_t, std::uint32_t, std::uint64_t>>;
 
-/// An element that is a single byte. A container of such elements is copied in one piece.
+/// Whether the memory of a T is its encoding, and any bytes are a T, so that many can be copied at
+/// once. A bool or an enum must be checked, and the compiler chooses the layout of a struct.
 template <class T>
-concept byte_like = sizeof(T) == 1 && (codable_integer<T> || std::same_as<T, std::byte>);
+inline constexpr bool is_own_encoding =
+    (codable_integer<T> || codable_floating<T> ||
+     std::same_as<T, std::byte>)&&(sizeof(T) == 1 || std::endian::native == std::endian::little);
+template <class T, std::size_t Size>
+inline constexpr bool is_own_encoding<std::array<T, Size>> =
+    is_own_encoding<T> && sizeof(std::array<T, Size>) == Size * sizeof(T);
 
 template <class T>
 void write_scalar(writer& out, T value) {
@@ -56,6 +63,16 @@ T read_scalar(reader& in) {
     auto const part = in.bytes(sizeof little);
     if (!part.empty()) std::memcpy(&little, part.data(), sizeof little);
     return std::bit_cast<T>(little_endian(little));
+}
+
+/// Fills `to` piece by piece, so that the reader joins no second copy. A failed reader gives zeros.
+inline void read_into(reader& in, std::span<std::byte> to) {
+    while (!to.empty()) {
+        auto const part = in.bytes(std::clamp<std::size_t>(in.rest().size(), 1, to.size()));
+        if (part.empty()) return static_cast<void>(std::memset(to.data(), 0, to.size()));
+        std::memcpy(to.data(), part.data(), part.size());
+        to = to.subspan(part.size());
+    }
 }
 
 /// Calls f(part...) with the fields of a pair, tuple or aggregate.
@@ -134,13 +151,15 @@ void write_elements(writer& out, Container const& values) {
     out.u32(static_cast<std::uint32_t>(values.size()));
     if constexpr (deferral<Container>::is_possible)
         if (deferral<Container>::defer_elements(out, values)) return;
-    if constexpr (byte_like<element> && std::ranges::contiguous_range<Container>)
+    if constexpr (is_own_encoding<element> && std::ranges::contiguous_range<Container>)
         out.bytes(std::as_bytes(std::span{values}));
     else if constexpr (shape<Container>::is == kind::map)
-        for (auto const& row : values) {
-            codecs::write(out, row.first);
-            codecs::write(out, row.second);
+        for (tree_walk rows{values}; auto const* const row = rows.next();) {
+            codecs::write(out, row->first);
+            codecs::write(out, row->second);
         }
+    else if constexpr (shape<Container>::is == kind::set)
+        for (tree_walk keys{values}; auto const* const key = keys.next();) codecs::write(out, *key);
     else if constexpr (std::same_as<element, bool>)
         for (bool value : values) codecs::write(out, value);
     else
@@ -171,6 +190,7 @@ void write(writer& out, T const& value) {
     else if constexpr (is == kind::string) out.text(value);
     else if constexpr (is == kind::sequence || is == kind::map || is == kind::set)
         codecs::write_elements(out, value);
+    else if constexpr (is_own_encoding<T>) out.bytes(std::as_bytes(std::span{value}));
     else if constexpr (is == kind::array)
         for (auto const& element : value) codecs::write(out, element);
     else if constexpr (is == kind::optional) {
@@ -204,10 +224,14 @@ template <class Sequence, class T = typename Sequence::value_type>
 void read_sequence(reader& in, Sequence& values) {
     auto const count = read_count(in, least_size<T>());
     values.clear();
-    if constexpr (byte_like<T> && std::ranges::contiguous_range<Sequence>) {
-        auto const part = in.bytes(count);
-        values.resize(part.size());
-        if (!part.empty()) std::memcpy(values.data(), part.data(), part.size());
+    if constexpr (is_own_encoding<T> && std::ranges::contiguous_range<Sequence>) {
+        // `resize` writes zeros, which costs little while they stay in the CPU's cache.
+        constexpr std::size_t step = (16U << 10U) / sizeof(T) + 1;
+        values.reserve(count);
+        for (std::size_t at = 0; at < count && in.ok(); at += step) {
+            values.resize(std::min(count, at + step));
+            read_into(in, std::as_writable_bytes(std::span{values}.subspan(at)));
+        }
     } else {
         // Reserves no more memory than there are bytes left. An element may be far larger in memory
         // than on the wire, so a count alone must not claim memory for all of them.
@@ -316,6 +340,7 @@ void read(reader& in, T& value) {
     else if constexpr (is == kind::string) value.assign(in.text());
     else if constexpr (is == kind::sequence) codecs::read_sequence(in, value);
     else if constexpr (is == kind::map || is == kind::set) codecs::read_ordered(in, value);
+    else if constexpr (is_own_encoding<T>) read_into(in, std::as_writable_bytes(std::span{value}));
     else if constexpr (is == kind::array)
         for (auto& element : value) codecs::read(in, element);
     else if constexpr (is == kind::optional) {
