@@ -26,8 +26,8 @@ struct http_answer {
     bool was_sent = false;  ///< the server may have received the request
     unsigned status = 0;    ///< 0 if no complete answer came
     std::string body{};
-    std::vector<service::json_token> tokens{};  ///< empty if the body is not JSON
-    payloads::answer fields{};                  ///< as far as the body has them
+    service::json_token_list tokens{};  ///< empty if the body is not JSON
+    payloads::answer fields{};          ///< as far as the body has them
 
     service::request_outcome outcome() const { return service::outcome_of(status, fields.outcome); }
     std::string text() const { return fields.text.value_or(""); }

@@ -31,8 +31,8 @@ using service::read_response;
 using token_kind = service::json_token::kind;
 
 /// Empty if the text is not JSON.
-inline std::vector<service::json_token> parse_body(std::string_view text) {
-    std::vector<service::json_token> tokens;
+inline service::json_token_list parse_body(std::string_view text) {
+    service::json_token_list tokens;
     // A result is one level inside its answer.
     if (service::parse_json(text, tokens, SIZE_MAX, service::json_depth_max + 1)) return {};
     return tokens;
@@ -41,7 +41,7 @@ inline std::vector<service::json_token> parse_body(std::string_view text) {
 /// The field "result" of an answer; empty if there is none.
 inline json_tokens result_of(json_tokens answer) {
     json_tokens result;
-    service::for_each_field(answer, [&](std::string const& name, json_tokens value) {
+    service::for_each_field(answer, [&](std::string_view name, json_tokens value) {
         if (name == "result") result = value;
     });
     return result;
@@ -82,7 +82,7 @@ inline std::string json_text(json_tokens value) {
 
 /// Writes all fields of an object, also those of later releases, into the object that is open.
 inline void copy_fields(service::json_writer& out, json_tokens object) {
-    service::for_each_field(object, [&](std::string const& name, json_tokens value) {
+    service::for_each_field(object, [&](std::string_view name, json_tokens value) {
         out.key(name).literal(json_text(value));
     });
 }

@@ -25,15 +25,16 @@ namespace quoratectl {
 inline void add_rows(std::vector<table_row>& rows, std::string const& name, json_tokens v) {
     constexpr std::size_t name_max = 64;
     // NOLINTNEXTLINE(misc-no-recursion): as above
-    service::for_each_field(v, [&](std::string const& key, json_tokens value) {
+    service::for_each_field(v, [&](std::string_view key, json_tokens value) {
         if (key.starts_with("level_")) return;  // see `add_upgrade_row`
-        auto inner = name + (name.empty() ? "" : " ") + key;
+        auto inner = name + (name.empty() ? "" : " ") + std::string{key};
         std::ranges::replace(inner, '_', ' ');
         add_rows(rows, inner.substr(0, name_max), value);
     });
     auto const& [is, text] = v.front();
     if (is == token_kind::boolean) rows.push_back({name, text == "true" ? "yes" : "no"});
-    if (is == token_kind::string || is == token_kind::number) rows.push_back({name, text});
+    if (is == token_kind::string || is == token_kind::number)
+        rows.push_back({name, std::string{text}});
 }
 
 /// Adds a row for each link of a host, and for each of its worst troubles.
@@ -67,7 +68,7 @@ inline std::vector<service::server_address> each_server(options const& o, creden
 
 /// Shows each server's own status. They may belong to different clusters: this is how to find out.
 inline ending show_status(options const& o, credentials const& own) {
-    std::vector<std::pair<std::string, std::vector<service::json_token>>> all;
+    std::vector<std::pair<std::string, service::json_token_list>> all;
     std::vector<std::string> tables;
     std::vector<std::string> missing;
     for (auto const& at : each_server(o, own)) {

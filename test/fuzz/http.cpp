@@ -37,7 +37,7 @@ constexpr machine_operations machine{"stock", operations, operations, true};
 std::optional<http_response> has_memory(std::size_t) { return std::nullopt; }
 
 void check_json(http_response const& r) {
-    std::vector<json_token> tokens;
+    json_token_list tokens;
     require(!parse_json(r.body, tokens), "a refusal is not JSON");
     require(r.body.find('\x1B') == std::string::npos, "a refusal has a control character");
 }

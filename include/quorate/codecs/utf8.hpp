@@ -4,6 +4,8 @@
 #define QUORATE_CODECS_UTF8_HPP
 
 #include <cstddef>
+#include <cstdint>
+#include <cstring>
 #include <quorate/codecs/printable.hpp>
 #include <string>
 #include <string_view>
@@ -30,6 +32,35 @@ constexpr std::size_t utf8_size(std::string_view text) {
     bool const surrogate = first == 0xED && second >= 0xA0;
     bool const too_large = first == 0xF4 && second >= 0x90;
     return too_long || surrogate || too_large ? 0 : size;
+}
+
+/// Whether the text begins with eight ASCII characters that are no C0 control, `"` or `\`.
+inline bool starts_with_plain_word(std::string_view text) {
+    constexpr std::uint64_t ones = 0x0101'0101'0101'0101;
+    std::uint64_t word = 0;
+    if (text.size() < sizeof word) return false;
+    std::memcpy(&word, text.data(), sizeof word);
+    // Each subtraction sets the high bit of a byte that is too small.
+    auto const marks =
+        word | (word - ones * ' ') | ((word ^ ones * '"') - ones) | ((word ^ ones * '\\') - ones);
+    return (marks & ones * 0x80) == 0;
+}
+
+/// The number of bytes before the first that is not UTF-8, or before the first character for which
+/// `stops` is true. Precondition: it is false for all ASCII but C0 controls, `"` and `\`.
+template <class Predicate>
+std::size_t utf8_run_size(std::string_view text, Predicate stops) {
+    auto rest = text;
+    while (!rest.empty()) {
+        if (starts_with_plain_word(rest)) {
+            rest.remove_prefix(sizeof(std::uint64_t));
+            continue;
+        }
+        auto const size = utf8_size(rest);
+        if (size == 0 || stops(std::string_view{rest.data(), size})) break;
+        rest.remove_prefix(size);
+    }
+    return text.size() - rest.size();
 }
 
 /// Whether this UTF-8 character is one of the C0 or C1 controls or DEL, on which terminals act.

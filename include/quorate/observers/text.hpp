@@ -24,15 +24,21 @@ using codecs::utf8_size;
 /// that are not UTF-8 become U+FFFD (rule: text-stays-text).
 inline void append_json_string(std::string& out, std::string_view text) {
     constexpr std::string_view digits = "0123456789abcdef";
+    auto const needs_escape = [](std::string_view c) {
+        return c == "\"" || c == "\\" || (is_control_character(c) && c != "\x7F");
+    };
     out += '"';
-    while (!text.empty()) {
+    for (;;) {
+        auto const verbatim = codecs::utf8_run_size(text, needs_escape);
+        out.append(text.data(), verbatim);
+        text.remove_prefix(verbatim);
+        if (text.empty()) break;
         auto const size = utf8_size(text);
         auto const c = text.substr(0, size == 0 ? 1 : size);
         auto const code = static_cast<unsigned char>(c.back());
         if (size == 0) out += not_utf8;
-        else if (c == "\"" || c == "\\") (out += '\\') += c;
         else if (c == "\n") out += "\\n";
-        else if (c == "\x7F" || !is_control_character(c)) out += c;
+        else if (!is_control_character(c)) (out += '\\') += c;
         else ((out += "\\u00") += digits[code >> 4U]) += digits[code & 15U];
         text.remove_prefix(c.size());
     }

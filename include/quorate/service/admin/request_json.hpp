@@ -43,7 +43,7 @@ struct request_check {
 /// Precondition: `fields.type` describes `Request`.
 template <class Request>
 failure read_request(std::string_view body, request_fields const& fields, Request& m) {
-    std::vector<json_token> tokens;
+    json_token_list tokens;
     if (auto bad =
             parse_json(trimmed(body).empty() ? "{}" : body, tokens, json_limits{}.tokens_max))
         return bad;
@@ -52,7 +52,7 @@ failure read_request(std::string_view body, request_fields const& fields, Reques
     std::string known;
     for (auto const name : names) known.append(known.empty() ? "" : ", ").append(name);
     std::vector<std::string_view> given;
-    for_each_field(tokens, [&](std::string const& name, json_tokens value) {
+    for_each_field(tokens, [&](std::string_view name, json_tokens value) {
         if (value.front().is != json_token::kind::null) given.emplace_back(name);
         if (std::ranges::count(names, name) == 0)
             check.refuse("the body", "unknown field " + in_quotes(name) + "; expected " +

@@ -17,7 +17,6 @@
 #include <quorate/service/text/escape.hpp>
 #include <string>
 #include <string_view>
-#include <vector>
 
 /// Defines the functions that type.hpp declares.
 namespace quorate::inline v1::service {
@@ -29,7 +28,7 @@ failure read_json(std::string_view text, json_type const& type, void* value,
         return {errc::request_too_large,
                 codecs::concat({"the body has ", text.size(), " bytes, and the limit is ",
                                 limits.text_bytes_max, ": send it in parts"})};
-    std::vector<json_token> tokens;
+    json_token_list tokens;
     auto bad = parse_json(text, tokens, limits.tokens_max);
     json_value_reader in{tokens, limits.value_bytes_max, limits.lenient};
     if (!bad) bad = in.read_whole(type, value);

@@ -11,12 +11,12 @@
 #include <cstdint>
 #include <cstdio>
 #include <cstdlib>
+#include <iterator>
 #include <limits>
 #include <optional>
 #include <quorate/service/json/type.hpp>
 #include <string>
 #include <string_view>
-#include <system_error>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -24,10 +24,11 @@
 /// Converts numbers to and from text, exactly and in any locale. `json_range` describes the bits.
 namespace quorate::inline v1::service {
 
-/// The number `digits * 10^exponent`.
+/// The number `whole.fraction * 10^exponent`. It refers to the digits in a text.
 struct json_decimal {
     bool is_negative = false;
-    std::string digits;  ///< without zeros at either end, so empty for 0
+    std::string_view whole;
+    std::string_view fraction;
     std::int64_t exponent = 0;
 };
 
@@ -35,30 +36,55 @@ struct json_decimal {
 inline json_decimal split_decimal(std::string_view text) {
     constexpr std::int64_t saturated = 1'000'000'000'000;  // more than any text has digits
     auto const is_digit = [](char c) { return '0' <= c && c <= '9'; };
+    auto const take_while = [&text](auto matches) {
+        std::size_t size = 0;
+        while (size < text.size() && matches(text[size])) ++size;
+        std::string_view const taken{text.data(), size};
+        text.remove_prefix(size);
+        return taken;
+    };
     json_decimal d;
     d.is_negative = text.starts_with('-');
     if (d.is_negative) text.remove_prefix(1);
-    auto const mantissa = text.substr(0, text.find_first_of("eE"));
-    auto const power = text.substr(mantissa.size());
-    for (char const c : power)
+    d.whole = take_while(is_digit);
+    take_while([&](char c) { return !is_digit(c) && c != 'e' && c != 'E'; });
+    d.fraction = take_while(is_digit);
+    for (char const c : text)
         if (is_digit(c)) d.exponent = std::min(d.exponent * 10 + (c - '0'), saturated);
-    if (power.find('-') != std::string_view::npos) d.exponent = -d.exponent;
-    bool is_fraction = false;
-    for (char const c : mantissa) {
-        is_fraction = is_fraction || !is_digit(c);
-        if (!is_digit(c)) continue;
-        if (is_fraction) --d.exponent;
-        if (c != '0' || !d.digits.empty()) d.digits += c;
-    }
-    for (; d.digits.ends_with('0'); ++d.exponent) d.digits.pop_back();
+    if (text.size() > 1 && text[1] == '-') d.exponent = -d.exponent;
     return d;
 }
 
-/// The number as in "-125e-2". Without a decimal point, it means the same in every locale.
-inline std::string decimal_text(json_decimal const& d) {
-    return (d.is_negative ? "-" : "") +
-           (d.digits.empty() ? "0" : d.digits + "e" + std::to_string(d.exponent));
-}
+/// A number as in "-125e-2". Without a decimal point, it means the same in every locale.
+class decimal_text {
+public:
+    explicit decimal_text(json_decimal d) {
+        auto exponent = d.exponent - std::ssize(d.fraction);
+        for (; d.fraction.ends_with('0'); ++exponent) d.fraction.remove_suffix(1);
+        for (; d.fraction.empty() && d.whole.ends_with('0'); ++exponent) d.whole.remove_suffix(1);
+        while (d.whole.starts_with('0')) d.whole.remove_prefix(1);
+        while (d.whole.empty() && d.fraction.starts_with('0')) d.fraction.remove_prefix(1);
+        auto* end = text_.data();
+        if (d.is_negative) *end++ = '-';
+        auto digits = d.whole.copy(end, digits_max);
+        digits += d.fraction.copy(end + digits, digits_max - digits);
+        end += digits;
+        if (auto const dropped = d.whole.size() + d.fraction.size() - digits; dropped != 0) {
+            end[-1] = '1';  // the dropped digits are not all zeros
+            exponent += static_cast<std::int64_t>(dropped);
+        }
+        *end++ = digits == 0 ? '0' : 'e';
+        if (digits != 0) end = std::to_chars(end, &text_.back(), exponent).ptr;
+        *end = '\0';
+    }
+    char const* c_str() const { return text_.data(); }
+
+private:
+    /// The midpoint of two doubles has at most 768 digits, so later ones only break a tie.
+    static constexpr std::size_t digits_max = 800;
+
+    std::array<char, digits_max + 24> text_;
+};
 
 inline std::string integer_text(std::uint64_t bits, json_range range) {
     return range.least < 0 ? std::to_string(static_cast<std::int64_t>(bits)) : std::to_string(bits);
@@ -66,15 +92,22 @@ inline std::string integer_text(std::uint64_t bits, json_range range) {
 
 /// Nothing unless the JSON number is an integer of the range. 5.0 and 5e3 are integers.
 inline std::optional<std::uint64_t> integer_of_number(std::string_view number, json_range range) {
-    auto d = split_decimal(number);
-    if (d.digits.empty()) return 0;
-    if (d.exponent < 0 || d.exponent > 19) return std::nullopt;
-    d.digits.append(static_cast<std::size_t>(d.exponent), '0');
+    auto const d = split_decimal(number);
     std::uint64_t magnitude = 0;
-    auto const* const end = d.digits.data() + d.digits.size();
-    auto const most = d.is_negative ? 0 - static_cast<std::uint64_t>(range.least) : range.most;
-    if (std::from_chars(d.digits.data(), end, magnitude).ec != std::errc{} || magnitude > most)
+    auto places = std::ssize(d.whole) + d.exponent;  // that are left before the decimal point
+    auto const append = [&](char c) {
+        auto const digit = static_cast<unsigned>(c - '0');
+        if (places-- <= 0) return digit == 0;
+        if (magnitude > (UINT64_MAX - digit) / 10) return false;
+        magnitude = magnitude * 10 + digit;
+        return true;
+    };
+    if (!std::ranges::all_of(d.whole, append) || !std::ranges::all_of(d.fraction, append))
         return std::nullopt;
+    while (0 < places && magnitude != 0)
+        if (!append('0')) return std::nullopt;
+    auto const most = d.is_negative ? 0 - static_cast<std::uint64_t>(range.least) : range.most;
+    if (magnitude > most) return std::nullopt;
     return d.is_negative ? 0 - magnitude : magnitude;
 }
 
@@ -105,7 +138,7 @@ struct floating_format {
 /// `from_chars` for this.
 inline std::optional<std::uint64_t> floating_of_number(std::string_view number,
                                                        floating_format format) {
-    auto const text = decimal_text(split_decimal(number));
+    decimal_text const text{split_decimal(number)};
     std::uint64_t const bits =
         format.is_float ? std::bit_cast<std::uint32_t>(std::strtof(text.c_str(), nullptr))
                         : std::bit_cast<std::uint64_t>(std::strtod(text.c_str(), nullptr));
@@ -137,7 +170,7 @@ inline std::string floating_text_by_search(std::uint64_t bits, floating_format f
         std::snprintf(text.data(), text.size(), "%.*e", decimals, value);
         if (floating_of_number(text.data(), format) == bits) break;
     }
-    return decimal_text(split_decimal(text.data()));
+    return decimal_text{split_decimal(text.data())}.c_str();
 }
 
 /// The shortest JSON number that gives this finite value back.

@@ -17,7 +17,7 @@ enum class json_integers : std::uint8_t {
 /// The bounds of `from_json`. A text that exceeds one fails with request_too_large.
 struct json_limits {
     std::size_t text_bytes_max = 16U << 20U;
-    /// Values, keys and brackets. Each takes about 40 bytes while the text is read.
+    /// Values, keys and brackets. Each takes about 24 bytes while the text is read.
     std::size_t tokens_max = 1U << 20U;
     /// What the containers and strings of the value may allocate. A hook bounds its own memory.
     std::size_t value_bytes_max = 64U << 20U;

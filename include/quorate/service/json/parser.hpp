@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_JSON_PARSER_HPP
 
 #include <algorithm>
+#include <boost/assert.hpp>
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/error.hpp>
 #include <boost/json/parse_options.hpp>
@@ -11,6 +12,7 @@
 #include <boost/system/error_code.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/json/tokens.hpp>
@@ -18,10 +20,10 @@
 #include <quorate/service/text/odd_characters.hpp>
 #include <quorate/service/text/text_file.hpp>
 #include <quorate/service/text/words.hpp>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 /// Boost.JSON parses the syntax. Its document type would round numbers and drop repeated keys, so
 /// this keeps a flat list of tokens.
@@ -37,6 +39,14 @@ struct json_token_collector {
     static constexpr std::size_t max_array_size = SIZE_MAX;
     static constexpr std::size_t max_key_size = SIZE_MAX;
     static constexpr std::size_t max_string_size = SIZE_MAX;
+
+    json_token_collector(std::size_t text_size, std::size_t most_tokens)
+        : read{{}, std::shared_ptr<char[]>{new char[text_size]}},
+          room{read.characters.get(), text_size},
+          tokens_max{most_tokens} {
+        // Enough for a list of numbers. Growing would cost more than the parsing.
+        read.tokens.reserve(std::min(tokens_max, text_size / 2 + 2));
+    }
 
     bool on_document_begin(error_code&) { return true; }
     bool on_document_end(error_code&) { return true; }
@@ -58,22 +68,28 @@ struct json_token_collector {
     bool on_comment(part, error_code&) { return true; }
 
     bool append(part p) {
-        pending.append(p.begin(), p.end());
+        BOOST_ASSERT(p.size() <= room.size() - pending);  // no escape is shorter than its character
+        std::copy(p.begin(), p.end(), room.data() + pending);
+        pending += p.size();
         return true;
     }
     bool add(error_code& ec, json_token::kind is, part last = {}) {
-        if (tokens.size() == tokens_max) {
+        if (read.tokens.size() == tokens_max) {
             ec = boost::json::error::array_too_large;
             return false;
         }
         append(last);
-        tokens.push_back({is, std::exchange(pending, {})});
+        auto& token = read.tokens.emplace_back();
+        token.is = is;
+        token.text = {room.data(), pending};
+        room = room.subspan(std::exchange(pending, 0));
         return true;
     }
 
-    std::vector<json_token> tokens;
-    std::string pending;
-    std::size_t tokens_max = SIZE_MAX;
+    json_token_list read;
+    std::span<char> room;     ///< the characters after those of the last token
+    std::size_t pending = 0;  ///< how many of them the next token has so far
+    std::size_t tokens_max;
 };
 
 /// Says why the text cannot be JSON in UTF-8, if its first bytes show that. Empty otherwise.
@@ -116,7 +132,7 @@ inline std::string_view json_syntax_hint(boost::system::error_code const& ec,
 
 /// Parses one JSON value, which may follow a byte order mark. Errors: request_invalid, and
 /// request_too_large for more than `tokens_max` tokens.
-inline failure parse_json(std::string_view text, std::vector<json_token>& tokens,
+inline failure parse_json(std::string_view text, json_token_list& tokens,
                           std::size_t tokens_max = SIZE_MAX, unsigned depth_max = json_depth_max) {
     if (auto const why = foreign_encoding(text); !why.empty())
         return {errc::request_invalid, std::string{why}};
@@ -124,8 +140,7 @@ inline failure parse_json(std::string_view text, std::vector<json_token>& tokens
     text = as_typed(text);
     boost::json::parse_options options;
     options.max_depth = depth_max;
-    boost::json::basic_parser<json_token_collector> parser{options};
-    parser.handler().tokens_max = tokens_max;
+    boost::json::basic_parser<json_token_collector> parser{options, text.size(), tokens_max};
     boost::system::error_code ec;
     auto const size = parser.write_some(false, text.data(), text.size(), ec);
     if (ec == boost::json::error::too_deep)
@@ -135,7 +150,7 @@ inline failure parse_json(std::string_view text, std::vector<json_token>& tokens
         return {errc::request_too_large, "the body has more than " + std::to_string(tokens_max) +
                                              " values, keys and brackets: send it in parts"};
     if (!ec && size == text.size()) {
-        tokens = std::move(parser.handler().tokens);
+        tokens = std::move(parser.handler().read);
         return {};
     }
     auto const refusal = [](std::string const& why) {
@@ -144,7 +159,7 @@ inline failure parse_json(std::string_view text, std::vector<json_token>& tokens
     auto const byte = [&](std::size_t at) {
         return "byte " + std::to_string(text.substr(at).data() - first + 1);
     };
-    auto const& read = parser.handler().tokens;
+    auto const& read = parser.handler().read.tokens;
     auto const field = !read.empty() && read.back().is == json_token::kind::key
                            ? " in the field " + in_quotes(read.back().text)
                            : "";

@@ -5,8 +5,10 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <span>
-#include <string>
+#include <string_view>
+#include <vector>
 
 /// A JSON text as a flat list of tokens, with numbers as they were written. parser.hpp makes it.
 namespace quorate::inline v1::service {
@@ -24,7 +26,16 @@ struct json_token {
         null
     };
     kind is;
-    std::string text;  ///< of a key or string, unescaped; of a number or boolean, as written
+    std::string_view text;  ///< of a key or string, unescaped; of a number or boolean, as written
+};
+
+/// Tokens, and the characters to which they refer. Copies share the characters.
+struct json_token_list {
+    auto begin() const { return tokens.begin(); }
+    auto end() const { return tokens.end(); }
+
+    std::vector<json_token> tokens;
+    std::shared_ptr<char[]> characters;
 };
 
 /// The tokens of the value with which `tokens` begins. Precondition: they contain all of it.

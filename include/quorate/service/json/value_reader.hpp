@@ -120,9 +120,8 @@ private:
         if (token().is != begin_object || count() != 1 || tokens_[at_ + 1].text != "base64")
             return expected(is_text ? R"(a string or {"base64": "..."})" : R"({"base64": "..."})");
         at_ += 2;
-        auto const bytes = from_base64(token().text);
-        // The decoder alone would accept a text that has lost its last characters.
-        if (token().is != string || !bytes || to_base64(*bytes) != token().text)
+        auto const bytes = from_canonical_base64(token().text);
+        if (token().is != string || !bytes)
             return expected("standard base64 with padding and without line breaks");
         at_ += 2;
         return store(type, value, *bytes);
@@ -136,9 +135,9 @@ private:
     }
 
     bool read_uuid(json_type const& type, void* value) {
-        auto const& text = token().text;
+        auto const text = token().text;
         if (token().is != string || text.size() != 32 ||
-            text.find_first_not_of("0123456789abcdefABCDEF") != std::string::npos)
+            text.find_first_not_of("0123456789abcdefABCDEF") != std::string_view::npos)
             return expected("a string of 32 hexadecimal digits");
         auto const read_half = [&](std::size_t index, void* half) {
             std::uint64_t bits = 0;
@@ -311,7 +310,7 @@ private:
         if (token().is == begin_array) return "an array of " + counted(count(), "element");
         if (token().is == string) return "the string " + in_quotes(token().text);
         if (token().is == number) return "the number " + in_quotes(token().text);
-        return token().is == null ? "null" : token().text;
+        return token().is == null ? "null" : std::string{token().text};
     }
 
     bool fail(std::string text) {

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_TEXT_ESCAPE_HPP
 
 #include <cstddef>
+#include <quorate/codecs/utf8.hpp>
 #include <quorate/observers/text.hpp>
 #include <string>
 #include <string_view>
@@ -14,13 +15,7 @@ namespace quorate::inline v1::service {
 
 /// The number of bytes at the start of the text that are well-formed UTF-8.
 inline std::size_t utf8_prefix_size(std::string_view text) {
-    std::size_t at = 0;
-    while (at < text.size()) {
-        auto const size = observers::utf8_size(text.substr(at));
-        if (size == 0) break;
-        at += size;
-    }
-    return at;
+    return codecs::utf8_run_size(text, [](std::string_view) { return false; });
 }
 
 /// Any bytes as text for an element or a quoted attribute of HTML or SVG. Control characters and

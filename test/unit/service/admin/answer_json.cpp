@@ -101,7 +101,7 @@ BOOST_AUTO_TEST_CASE(the_bodies_keep_their_released_fields) {
 
 BOOST_AUTO_TEST_CASE(the_bodies_of_other_releases_are_read) {
     auto const read = [](std::string_view body) {
-        std::vector<json_token> tokens;
+        json_token_list tokens;
         BOOST_REQUIRE(!parse_json(body, tokens));
         return read_response<quorate::service::payloads::status>(tokens)
             .value_or(quorate::service::payloads::status{})

@@ -34,4 +34,25 @@ BOOST_AUTO_TEST_CASE(no_text_ends_a_json_string) {
                "\n");
 }
 
+BOOST_AUTO_TEST_CASE(each_byte_is_noticed_at_each_place_of_a_long_text) {
+    for (unsigned byte = 0; byte < 256; ++byte) {
+        std::string const c(1, static_cast<char>(byte));
+        auto escaped = c;
+        if (byte < 0x20)
+            escaped = std::string{byte < 16 ? "\\u000" : "\\u001"} + "0123456789abcdef"[byte % 16];
+        if (byte == '\n') escaped = "\\n";
+        if (byte == '"' || byte == '\\') escaped = "\\" + c;
+        if (byte >= 0x80) escaped = "\xEF\xBF\xBD";
+        for (std::size_t at = 0; at <= 17; ++at) {
+            auto const around = [at](std::string const& middle) {
+                return std::string(at, 'a') + middle + std::string(17 - at, ' ');
+            };
+            std::string json;
+            quorate::observers::append_json_string(json, around(c));
+            BOOST_REQUIRE_EQUAL(json, '"' + around(escaped) + '"');
+            BOOST_REQUIRE_EQUAL(utf8_prefix_size(around(c)), byte < 0x80 ? 18 : at);
+        }
+    }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
