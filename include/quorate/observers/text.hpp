@@ -25,7 +25,7 @@ using codecs::utf8_size;
 inline void append_json_string(std::string& out, std::string_view text) {
     constexpr std::string_view digits = "0123456789abcdef";
     auto const needs_escape = [](std::string_view c) {
-        return c == "\"" || c == "\\" || (is_control_character(c) && c != "\x7F");
+        return c[0] == '"' || c[0] == '\\' || (is_control_character(c) && c[0] != '\x7F');
     };
     out += '"';
     for (;;) {
@@ -37,7 +37,7 @@ inline void append_json_string(std::string& out, std::string_view text) {
         auto const c = text.substr(0, size == 0 ? 1 : size);
         auto const code = static_cast<unsigned char>(c.back());
         if (size == 0) out += not_utf8;
-        else if (c == "\n") out += "\\n";
+        else if (code == '\n') out += "\\n";
         else if (!is_control_character(c)) (out += '\\') += c;
         else ((out += "\\u00") += digits[code >> 4U]) += digits[code & 15U];
         text.remove_prefix(c.size());

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
+#include <cstring>
 #include <filesystem>
 #include <optional>
 #include <quorate/codecs/concat.hpp>
@@ -49,12 +51,21 @@ inline bool is_user_name(std::string_view name) {
     return !name.empty() && name.size() <= 64 && !name.starts_with('#') && is_printable_word(name);
 }
 
-/// Compares in a time that depends only on the length of `given`.
+/// Compares in a time that depends only on the length of `given`. Each request runs this for each
+/// token of the list, so it takes eight bytes at a time.
 inline bool equals_secret(std::string_view given, std::string_view secret) {
-    std::size_t volatile differences = given.size() ^ secret.size();
-    for (std::size_t i = 0; i < given.size() && !secret.empty(); ++i)
-        differences =
-            differences | static_cast<unsigned char>(given[i] ^ secret[i % secret.size()]);
+    auto const other = given.size() == secret.size() ? secret : given;
+    auto const word_at = [](std::string_view text, std::size_t at) {
+        std::uint64_t word = 0;
+        std::memcpy(&word, text.data() + at, sizeof word);
+        return word;
+    };
+    std::uint64_t volatile differences = given.size() ^ secret.size();
+    std::size_t at = 0;
+    for (; at + 8 <= given.size(); at += 8)
+        differences = differences | (word_at(given, at) ^ word_at(other, at));
+    for (; at < given.size(); ++at)
+        differences = differences | static_cast<unsigned char>(given[at] ^ other[at]);
     return differences == 0;
 }
 

@@ -84,6 +84,13 @@ inline std::vector<std::string> words_as_typed(int argc, char const* const* argv
 inline std::string with_plain_blanks(std::string_view text) {
     std::string out;
     while (!text.empty()) {
+        // Of the characters in the table, only the carriage return is ASCII.
+        auto const is_plain = [](char c) { return (c & 0x80) == 0 && c != '\r'; };
+        auto const plain =
+            static_cast<std::size_t>(std::ranges::find_if_not(text, is_plain) - text.begin());
+        out += text.substr(0, plain);
+        text.remove_prefix(plain);
+        if (text.empty()) break;
         auto const* const odd = std::ranges::find_if(odd_characters, [&](odd_character const& o) {
             return (o.like.empty() || o.like == " ") && text.starts_with(o.bytes);
         });

@@ -110,4 +110,18 @@ BOOST_AUTO_TEST_CASE(a_file_that_other_users_can_read_is_refused) {
 }
 #endif
 
+BOOST_AUTO_TEST_CASE(each_bit_and_the_length_of_a_secret_count) {
+    using quorate::service::equals_secret;
+    for (std::string secret; secret.size() <= 25; secret += 'a') {
+        BOOST_TEST(equals_secret(std::string{secret}, secret));
+        BOOST_TEST(!equals_secret(secret + 'a', secret));
+        BOOST_TEST(!equals_secret(secret, secret + 'a'));
+        for (std::size_t bit = 0; bit < 8 * secret.size(); ++bit) {
+            auto given = secret;
+            given[bit / 8] = static_cast<char>(given[bit / 8] ^ 1 << bit % 8);
+            BOOST_REQUIRE(!equals_secret(given, secret));
+        }
+    }
+}
+
 BOOST_AUTO_TEST_SUITE_END()
