@@ -45,8 +45,8 @@ using unsigned_of =
 /// once. A bool or an enum must be checked, and the compiler chooses the layout of a struct.
 template <class T>
 inline constexpr bool is_own_encoding =
-    (codable_integer<T> || codable_floating<T> ||
-     std::same_as<T, std::byte>)&&(sizeof(T) == 1 || std::endian::native == std::endian::little);
+    (sizeof(T) == 1 || std::endian::native == std::endian::little) &&
+    (codable_integer<T> || codable_floating<T> || std::same_as<T, std::byte>);
 template <class T, std::size_t Size>
 inline constexpr bool is_own_encoding<std::array<T, Size>> =
     is_own_encoding<T> && sizeof(std::array<T, Size>) == Size * sizeof(T);
