@@ -148,7 +148,7 @@ void write_enum(writer& out, T value) {
 template <class Container>
 void write_elements(writer& out, Container const& values) {
     using element = typename Container::value_type;
-    out.u32(static_cast<std::uint32_t>(values.size()));
+    field_access::write_length(out, values.size());
     if constexpr (deferral<Container>::is_possible)
         if (deferral<Container>::defer_elements(out, values)) return;
     if constexpr (is_own_encoding<element> && std::ranges::contiguous_range<Container>)

@@ -33,6 +33,7 @@ struct save_notes {
     bool wants_omitted = false;  ///< the caller asks for `has_omitted`, which takes time
     bool has_omitted = false;    ///< a field of a later release was set, and is not in the bytes
     bool has_invalid = false;    ///< a value was written that a reader would refuse
+    bool has_oversized = false;  ///< a string or container was too long for its u32 length
 };
 
 /// The library's access to the private parts of a writer or reader.
@@ -44,6 +45,13 @@ struct field_access {
     template <class Writer>
     static save_notes& notes(Writer& out) {
         return out.notes_;
+    }
+    /// Writes the length of a string or container.
+    template <class Writer>
+    static void write_length(Writer& out, std::size_t length) {
+        auto const written = static_cast<std::uint32_t>(length);
+        if (written != length) out.notes_.has_oversized = true;
+        out.u32(written);
     }
     /// Whether the bytes are a saved state, and not a value from a client or a peer.
     template <class Reader>

@@ -24,7 +24,8 @@ struct deferred_bytes {
 class recording {
 public:
     void save(writer& out) const {
-        if (has_invalid_) field_access::notes(out).has_invalid = true;
+        if (notes_.has_invalid) field_access::notes(out).has_invalid = true;
+        if (notes_.has_oversized) field_access::notes(out).has_oversized = true;
         for (auto const& [bytes, deferred] : parts_) {
             out.bytes(bytes.view());
             if (deferred.source) deferred.save(deferred.source.get(), out);
@@ -40,7 +41,7 @@ private:
     };
 
     std::vector<part> parts_;
-    bool has_invalid_ = false;  ///< see `save_notes`
+    save_notes notes_;
 };
 
 /// Makes a `recording` of what is written to `out()`.
@@ -66,7 +67,7 @@ public:
     /// Returns what was written since the last call.
     recording take() {
         out_.flush();
-        made_.has_invalid_ = field_access::notes(out_).has_invalid;
+        made_.notes_ = field_access::notes(out_);
         return std::exchange(made_, {});
     }
 

@@ -117,7 +117,7 @@ public:
     }
     /// A length as u32, then the characters. Precondition: fewer than 2^32 of them.
     void text(std::string_view v) {
-        u32(static_cast<std::uint32_t>(v.size()));
+        codecs::field_access::write_length(*this, v.size());
         bytes(std::as_bytes(std::span{v.data(), v.size()}));
     }
     template <class Tag>

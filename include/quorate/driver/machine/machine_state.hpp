@@ -86,11 +86,15 @@ std::uint32_t snapshot_version_at(std::uint32_t level) {
 /// Lets a machine write its state, or what it froze of it.
 template <class Saved>
 failure save_machine(Saved const& machine, writer& out) {
-    return call_machine([] { return "saved its state"; },
-                        [&] {
-                            machine.save(out);
-                            out.flush();
-                        });
+    auto bad = call_machine([] { return "saved its state"; },
+                            [&] {
+                                machine.save(out);
+                                out.flush();
+                            });
+    if (bad || !codecs::field_access::notes(out).has_oversized) return bad;
+    return {errc::machine_failed,
+            "the state has a string or container of 2^32 or more elements, which could not be "
+            "loaded again; split it into smaller ones"};
 }
 
 [[gnu::cold]] inline failure unknown_state_version(std::uint32_t version, std::uint32_t newest,

@@ -3,8 +3,10 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <kv/store.hpp>
 #include <quorate/codec.hpp>
+#include <quorate/codecs/recording.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/sim/registers.hpp>
@@ -266,5 +268,31 @@ BOOST_AUTO_TEST_CASE(chunks_of_another_state_are_refused) {
          failure{errc::store_corrupt,
                  "the snapshot at index 10 of term 1: its content does not match its checksum"}));
 }
+
+#if SIZE_MAX > UINT32_MAX
+// Its length would be written as 0, so the snapshot could replace the log, and never be loaded.
+BOOST_AUTO_TEST_CASE(a_container_that_is_too_long_for_its_length_fails_the_save) {
+    /// Claims a size, but yields no element, so that the test needs no memory.
+    struct claimed : std::deque<int> {
+        std::size_t size() const { return length; }
+        std::size_t length = 0;
+    };
+    struct state {
+        void save(writer& out) const { codecs::write_elements(out, values); }
+        claimed values;
+    };
+    auto const save = [](std::size_t length, bool is_frozen) {
+        state const s{{{}, length}};
+        codecs::recorder frozen{{}};
+        s.save(frozen.out());
+        writer out;
+        return is_frozen ? driver::save_machine(frozen.take(), out) : driver::save_machine(s, out);
+    };
+    for (bool const is_frozen : {false, true}) {
+        BOOST_TEST(!save(UINT32_MAX, is_frozen));
+        BOOST_TEST(save(std::size_t{1} << 32U, is_frozen).text.find("2^32") != std::string::npos);
+    }
+}
+#endif
 
 BOOST_AUTO_TEST_SUITE_END()
