@@ -4,6 +4,7 @@
 #define QUORATE_LOG_STORES_STORE_DIRECTORY_HPP
 
 #include <algorithm>
+#include <cstdint>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
@@ -24,6 +25,39 @@ inline bool is_host_backup(std::vector<std::string> const& names) {
         has_group = has_group || (name.starts_with("group-") && name.ends_with(".backup"));
     }
     return has_list && has_group;
+}
+
+/// The library's stores that keep a log in a directory.
+enum class store_kind : std::uint8_t { wal, on_database, rocksdb };
+/// Where `on_database` keeps its database, below the store's directory.
+inline constexpr std::string_view database_folder = "log_database";
+inline constexpr std::string_view rocksdb_lock_file = "quorate.lock";
+
+/// Whether a directory with these files has a log of that store.
+inline bool has_log_of(store_kind kind, std::vector<std::string> const& names) {
+    for (auto const& name : names)
+        if (kind == store_kind::wal           ? parse_file_name(name).has_value()
+            : kind == store_kind::on_database ? name == database_folder
+                                              : name == "CURRENT")
+            return true;
+    return false;
+}
+
+/// Fails if the directory has a log. A store calls it if it finds none of its own, because a new
+/// log beside another store's would silently start without the data.
+inline failure check_no_log(std::string const& path, std::vector<std::string> const& names) {
+    // A RocksDB database without the lock file may be that of a state machine.
+    bool const is_rocksdb = has_log_of(store_kind::rocksdb, names) &&
+                            std::ranges::find(names, rocksdb_lock_file) != names.end();
+    char const* const store = has_log_of(store_kind::wal, names)           ? "wal"
+                              : has_log_of(store_kind::on_database, names) ? "on_database"
+                              : is_rocksdb                                 ? "rocksdb"
+                                                                           : nullptr;
+    if (!store) return {};
+    return {errc::store_foreign,
+            codecs::concat({path, ": this log was written by log_stores::", store,
+                            ", but the program uses another log store; to change the store, "
+                            "replace the member, or restore a backup into a new directory"})};
 }
 
 /// The directory of a store: which process may use it, and which segments are in it. A segment gets
@@ -50,6 +84,8 @@ public:
         if (auto f = files_.lock(path_ + "/lock", lock_)) return f;
         if (auto f = list(found)) return f;
         if (found.empty() && mode == open_mode::must_exist) return missing();
+        if (found.empty())
+            if (auto f = check_no_log(path_, names_)) return f;
         return found.empty() && is_host_backup(names_) ? refuse_backup() : remove_unfinished();
     }
     /// Was there a spare when the directory was entered?
@@ -104,7 +140,10 @@ public:
     failure settle() { return files_.sync_directory(path_); }
 
 private:
-    failure missing() const { return {errc::store_not_found, path_ + ": no log was found here"}; }
+    failure missing() const {
+        if (auto f = check_no_log(path_, names_)) return f;
+        return {errc::store_not_found, path_ + ": no log was found here"};
+    }
     /// A new store there would be empty, and look like a restore that has lost everything.
     failure refuse_backup() {
         leave();

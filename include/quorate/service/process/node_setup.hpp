@@ -45,7 +45,7 @@ void set_common_options(process_options const& o, peer_place const& place, Optio
     of_node.core.fast_failover = o.fast_failover;
     of_node.drain_before_transfer = true;
     n.disk_reserve_bytes = std::uint64_t{o.disk_reserve} << 20U;
-    n.store.direct_writes = o.direct_writes;
+    if constexpr (requires { n.store.direct_writes; }) n.store.direct_writes = o.direct_writes;
     if constexpr (requires { n.store.inline_writes; }) n.store.inline_writes = o.inline_writes;
     n.witness = o.witness;
     n.transport.listen = place.listen;
