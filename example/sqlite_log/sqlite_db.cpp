@@ -35,8 +35,9 @@ void sqlite_db::open(std::string const& directory, bool may_create) {
     int const code = sqlite3_open_v2((directory + "/log.db").c_str(), &db, flags, nullptr);
     db_ = {db, sqlite3_close};
     check(db, code);
+    execute(db, "pragma locking_mode = exclusive");
     execute(db, "pragma synchronous = full; pragma fullfsync = on");  // each commit is durable
-    execute(db, "pragma locking_mode = exclusive; pragma auto_vacuum = full");
+    execute(db, "pragma auto_vacuum = full");                         // erased rows free the disk
     execute(db, "pragma journal_mode = wal; create table if not exists log(k blob primary key, v)");
 }
 

@@ -31,6 +31,7 @@
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
+#include <quorate/log_stores/store_directory.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/configuration_text.hpp>
@@ -221,7 +222,13 @@ failure write_restored(restored_node const& r, Source& from, std::string const& 
         if (f) return f;
     }
     typename Policies::log_store log{o.store};
-    if (auto f = log.open({open_mode::create_if_missing, r.self.id, r.self.store}).second) return f;
+    auto const [found, bad] = log.open({open_mode::create_if_missing, r.self.id, r.self.store});
+    if (bad) return bad;
+    if (found.identity.store != r.self.store) {  // its data is outside the new directory
+        log.close();
+        return {errc::option_invalid,
+                "restore: the log store already has a log; restore into an empty database"};
+    }
     stage_restored(r, log);
     if (auto f = driver::sync_and_close(log)) return f;
     // The node reads it with the file policy that `make_type_record` chooses.
@@ -243,7 +250,7 @@ inline bool is_nothing(std::string_view name) {
 inline std::string sibling_of(std::string const& directory) { return directory + ".restoring"; }
 /// Without such a file there is no log. `CURRENT` is that of RocksDB.
 inline bool is_log_file(std::string_view name) {
-    return name.ends_with(".wal") || name == "CURRENT";
+    return name.ends_with(".wal") || name == "CURRENT" || name == log_stores::database_folder;
 }
 /// Fails if there is something in the directory. Says whether there is such a directory.
 inline failure check_empty(std::string const& directory, bool& exists) {

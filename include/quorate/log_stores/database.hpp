@@ -59,9 +59,14 @@
 /// drops a damaged journal. `testing::database_suite` checks the rest of this contract, but it
 /// cannot cut the power: look up your database's setting for durable commits.
 ///
+/// **Disk space.** A node rejects writes while its disk is nearly full, until compaction has made
+/// room. That works only if the database returns the space of erased rows to the file system.
+///
+/// **Offline commands** of `serve`, such as `--restore`, use default `options`. `--rehearse` copies
+/// the database's files one by one, so stop the node first.
+///
 /// **A database outside the directory**, such as a remote one, must itself refuse a second opener.
-/// Restore a backup only into an empty one. Do not use `--rehearse`, which copies only the
-/// directory, and would open the original.
+/// A restore needs it to be empty. Do not use `--rehearse`, which would open the original.
 namespace quorate::inline v1 {
 
 /// One atomic, durable change of a database. No key is put twice, or both erased and put, so its

@@ -40,13 +40,15 @@ public:
         if (may_create)
             if (auto f = files.make_directory(path_)) return f;
         if (auto f = files.list(path_, names)) return f;
-        if (!has_log_of(kind_, names)) {
+        bool const has_log = has_log_of(kind_, names);
+        if (!has_log) {
             if (auto f = check_no_log(path_, names)) return f;
             if (!may_create) return {errc::store_not_found, path_ + ": no log was found here"};
         }
         // A database may have no lock, or its refusal may look like any other error.
         auto const lock = has_folder() ? "lock" : rocksdb_lock_file;
         if (auto f = files.lock(codecs::concat({path_, "/", lock}), lock_)) return f;
+        is_folder_new_ = !has_log && has_folder();
         return may_create && has_folder() ? files.make_directory(database_path()) : failure{};
     }
     /// Makes the names of the database's files durable. Not every database does that itself.
@@ -58,6 +60,11 @@ public:
     std::optional<disk_space> free_space() const {
         return system_files::free_space(database_path());
     }
+    /// Removes the folder that `enter` has made, if the database could not create anything in it.
+    /// It would otherwise pass for a log.
+    void remove_unused_folder() const {
+        if (is_folder_new_) static_cast<void>(system_files{}.remove_directory(database_path()));
+    }
     /// Unlocks the directory.
     void leave() { lock_ = {}; }
 
@@ -67,6 +74,7 @@ private:
     std::string path_;
     store_kind kind_;
     system_files::file lock_;
+    bool is_folder_new_ = false;
 };
 
 }  // namespace quorate::inline v1::log_stores

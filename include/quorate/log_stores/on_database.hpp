@@ -249,13 +249,15 @@ private:
         if (auto f = directory_.enter(may_create)) return f;
         stored_ = {};
         auto const path = directory_.database_path();
-        return call([&](auto& db) {
+        auto bad = call([&](auto& db) {
             using type = std::remove_reference_t<decltype(*db)>;
             if constexpr (requires { typename type::options; })
                 db = std::make_unique<type>(std::as_const(options_.database));
             else db = std::make_unique<type>();
             return db->open(path, may_create);
         });
+        if (bad) directory_.remove_unused_folder();
+        return bad;
     }
     void disconnect() {
         db_.reset();

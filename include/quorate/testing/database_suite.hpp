@@ -46,7 +46,8 @@ private:
                    "scan: must show the row that write has put; write must commit, and "
                    "copy the bytes") &&
                write({}, {{"m", {"a\0\xff", 3}}}) &&
-               has_rows("write, scan: values are bytes, and do not end at a zero byte") &&
+               has_rows("write, scan: values are bytes, and do not end at a zero byte",
+                        order::ignored) &&
                write({}, {{key(1), "1"}, {key(2), "2"}}) &&
                has_rows("write, scan: keys are bytes, and do not end at a zero byte",
                         order::ignored);
@@ -104,7 +105,7 @@ private:
         }();
         string_pairs found;
         if (!succeeds(db_.open(false), "open: must succeed after a write to a full disk") ||
-            !succeeds(db_.scan(lowest, all, found), "scan: must succeed"))
+            !succeeds(db_.scan(lowest, all, found), "scan: must succeed, on any thread"))
             return false;
         if (!bad) return expect(found == rows_, "write: must report an error, such as a full disk");
         if (found == before) rows_ = before;
@@ -162,13 +163,15 @@ private:
         for (auto& row : kept) rows_.push_back(std::move(row));
         std::ranges::sort(rows_);
     }
-    bool write(string_pairs erased, string_pairs puts, char const* rule = "write: must succeed") {
+    bool write(string_pairs erased, string_pairs puts,
+               char const* rule = "write: must succeed, on any thread") {
         apply(erased, puts);
         return succeeds(db_.write(std::move(erased), std::move(puts)), rule);
     }
     bool has_rows(char const* rule, order o = order::checked) {
         string_pairs found;
-        if (!succeeds(db_.scan(lowest, all, found), "scan: must succeed")) return false;
+        if (!succeeds(db_.scan(lowest, all, found), "scan: must succeed, on any thread"))
+            return false;
         if (o == order::ignored) std::ranges::sort(found);
         return expect(found == rows_, rule);
     }

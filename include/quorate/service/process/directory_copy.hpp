@@ -10,6 +10,7 @@
 #include <quorate/codecs/utf8_path.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/log_stores/store_directory.hpp>
 #include <string>
 #include <system_error>
 #include <vector>
@@ -33,6 +34,21 @@ inline std::error_code list_files(std::filesystem::path const& root, std::string
          at.increment(ec))
         if (at->is_regular_file(vanished)) names.push_back(below / at->path().filename());
     return ec;
+}
+
+/// The folders of a node's directory that have its log and snapshots, relative to that directory.
+inline std::vector<std::string> log_and_snapshot_folders(std::filesystem::path const& directory) {
+    namespace fs = std::filesystem;
+    std::vector<std::string> folders{"snapshots"};
+    std::error_code ec;
+    std::error_code vanished;
+    fs::recursive_directory_iterator at{directory / log_stores::database_folder, ec};
+    if (ec != std::errc::no_such_file_or_directory)
+        folders.emplace_back(log_stores::database_folder);
+    for (fs::recursive_directory_iterator const end; !ec && at != end; at.increment(ec))
+        if (at->is_directory(vanished))
+            folders.push_back(codecs::from_path(at->path().lexically_relative(directory)));
+    return folders;
 }
 
 /// Copies a node's log and snapshots to the new directory `to`, whose parent must exist. It only

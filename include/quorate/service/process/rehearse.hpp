@@ -272,8 +272,9 @@ int rehearse_command(process_options const& o, program_names const& names,
                      offline_machine_maker const& make_machine) {
     auto const replay = [&](std::optional<saved_results> const& before, rehearsal_report& report,
                             saved_results& now) {
+        auto const folders = log_and_snapshot_folders(codecs::to_path(o.directory));
         return rehearse_on_copy(
-            o, {"snapshots"}, [&](std::string const& data, std::string const& scratch) {
+            o, folders, [&](std::string const& data, std::string const& scratch) {
                 node_options<Policies> copy;
                 copy.id = o.id;
                 copy.store.directory = data;
