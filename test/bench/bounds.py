@@ -26,6 +26,8 @@ class Bound:
 # Xeon, and 0.8, 2.2 and 2.1 on an EPYC.
 RAW_RATE = {1: Bound(least=0.7), 64: Bound(least=1.4), 1024: Bound(least=1.3)}
 
+ROCKSDB_LOG_RATE = Bound(least=0.9)  # of the rate of fb26f50a
+
 # The milliseconds by which a deadline takes longer than a commit.
 MEDIAN_DELAY = Bound(most=3)  # 0.35
 P99_DELAY = Bound(most=30)  # 2, but one stall of the disk takes 15

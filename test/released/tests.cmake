@@ -35,6 +35,10 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     file(ARCHIVE_EXTRACT INPUT "${archive}" DESTINATION "${recorded}")
     quorate_suite(released_refusals 300 released/refusals/advice.cpp LINK quorate::compiled)
     target_compile_definitions(released_refusals PRIVATE "QUORATE_RECORDED_DIR=\"${recorded}\"")
+    if(QUORATE_ROCKSDB)
+        quorate_check(released_rocksdb_log 900 LONG "${here}/released/rocksdb_log.py"
+            "${CMAKE_CXX_COMPILER}" "${QUORATE_ROCKSDB}")
+    endif()
     quorate_check(released_version 60 "${here}/released/version")
 
     quorate_check(released_comparison 60 "${here}/released/surface/facts_test.py")

@@ -4,6 +4,7 @@
 """Each test/compile/must_not_compile/*.cpp must fail to compile, and the first error that the
 compiler prints, or a note of it, must have the text that the first line of the file names:
 // error: <regex>
+With `// only error: <regex>`, the file must also cause no other error.
 
 A file with the first line `// warnings` has many cases. Exactly those of its lines that follow a
 comment `// warning: <regex>` or `// refused: <regex>` must cause a warning or an error, with that
@@ -32,7 +33,7 @@ FLAGS = ["-std=c++20", "-isystem", str(ROOT / "include"), "-I", str(ROOT / "test
          "-fsyntax-only", "-ftemplate-backtrace-limit=0"]
 NO_LIMIT = {True: "-ferror-limit=0", False: "-fmax-errors=0"}  # clang's word, and g++'s
 
-WANTED = re.compile(r"// error: (.+)")
+WANTED = re.compile(r"// (?:only )?error: (.+)")
 WANTED_WARNING = re.compile(r" *// warning: (.+)")
 WANTED_REFUSAL = re.compile(r" *// refused: (.+)")
 INCLUDE = re.compile(r"^#include <.*>.*$", re.M)
@@ -111,6 +112,8 @@ def problem_of(compiler, path, errors):
     said = "\n".join(line.partition(": ")[2] for line in own[0])
     if not re.search(wanted[1].strip(), said):
         return f"{name}: {compiler} first says something else than '{wanted[1]}':\n{said}"
+    if wanted[0].startswith("// only") and len(own) > 1:
+        return f"{name}: {compiler} reports a second error:\n" + "\n".join(own[1])
     return None
 
 

@@ -45,7 +45,8 @@ struct database_options<Db> : std::type_identity<typename Db::options> {};
 /// The store adds checksums, truncation, compaction and the directory's lock, and keeps recent
 /// entries in memory. Each sync is one `write`, and a start reads the whole log once. After damage,
 /// the node refuses to start with `store_corrupt`; unlike `wal`, it does not repair its log from
-/// the other members. A host of many groups cannot use this store.
+/// the other members. A host of many groups cannot use this store, and `quorate_inspect` cannot
+/// read it.
 ///
 /// Its functions are those of log_store.hpp, and only a node calls them.
 template <class Db>

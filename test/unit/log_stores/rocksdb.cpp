@@ -10,6 +10,7 @@
 #include <memory>
 #include <mutex>
 #include <quorate/log_stores/rocksdb.hpp>
+#include <quorate/testing/database_suite.hpp>
 #include <quorate/testing/log_store_crash_suite.hpp>
 #include <quorate/testing/log_store_suite.hpp>
 #include <string>
@@ -141,6 +142,12 @@ BOOST_AUTO_TEST_CASE(it_does_what_every_log_store_must) {
         });
         for (auto const& finding : findings) BOOST_ERROR(finding);
     }
+}
+
+BOOST_AUTO_TEST_CASE(its_database_keeps_the_contract) {
+    temporary_directory const directory;
+    auto const make = [] { return log_stores::rocksdb_database{{}}; };
+    for (auto const& finding : database_suite(make, directory.path())) BOOST_ERROR(finding);
 }
 
 BOOST_AUTO_TEST_CASE(what_was_synced_survives_a_power_cut_behind_every_step) {

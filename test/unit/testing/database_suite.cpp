@@ -83,6 +83,7 @@ public:
         std::ifstream in{path_, std::ios::binary};
         std::streamoff whole = 0;
         for (std::string record; take(in, record); whole = in.tellg()) apply(record);
+        in.close();
         fs::resize_file(path_, static_cast<std::uintmax_t>(whole));
         is_opening_thread() = true;
     }
