@@ -28,8 +28,10 @@ struct dictionary {
     std::map<std::string, std::string> values;
 };
 
-struct policies : quorate::serve_policies {
+struct dictionary_policies : quorate::serve_policies {
     using log_store = quorate::log_stores::on_database<sqlite_db>;
 };
 
-int main(int argc, char** argv) { return quorate::serve<dictionary, policies>(argc, argv); }
+int main(int argc, char** argv) {
+    return quorate::serve<dictionary, dictionary_policies>(argc, argv);
+}

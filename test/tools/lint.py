@@ -32,9 +32,10 @@ MYPY = ROOT / "build/mypy"
 PATHS = ["TEST_DIR", "KV_BINARY", "KV_CLIENT_BINARY", "KV_CTL_BINARY", "KV_ROCKSDB_BINARY",
          "ORDER_SERVER_BINARY", "STOCK_BINARY", "STOCK_CLIENT_BINARY", "SCRIPTS_BINARY",
          "PRELOADED_BINARY"]
-# These replace system calls or operator new, as other files do. So they are read apart.
+# These replace system calls or operator new, as other files do. So they are read apart, as is
+# sqlite_db.cpp, whose short global names would hide those of other files.
 PRELOADED = files_matching("test/servers/devices/faulty_system.cpp", "test/tools/huge_pages.cpp",
-                           "test/library/raw/allocations.cpp")
+                           "test/library/raw/allocations.cpp", "example/sqlite_log/sqlite_db.cpp")
 # These sources are read with the headers: the global names of the benchmarks conflict with those of
 # tests, and only the simulated engine instantiates some templates of the simulator.
 WITH_HEADERS = files_matching("test/bench/", "test/support/simulated_engine.cpp")
@@ -51,7 +52,8 @@ WITH_SOURCES = files_matching("test/library/node/")
 # that may be missing, is no matter of clang-tidy. rules_src.hpp would only add a second engine.
 EXEMPT = files_matching("test/compile/must_not_compile/", "test/released/", "test/platforms/",
                         "test/compile/own_functions/program.cpp",
-                        "test/bench/cowsql.cpp", "example/grpc_cluster/", "example/notes/",
+                        "test/bench/cowsql.cpp", "test/bench/rocksdb_log.cpp",
+                        "example/grpc_cluster/", "example/notes/",
                         "**/windows_*", "include/quorate/rules_src.hpp")
 ENGINE = "include/quorate/driver/engine.hpp"
 ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
