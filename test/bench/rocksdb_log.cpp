@@ -10,8 +10,8 @@
 #include <cstdint>
 #include <cstdlib>
 #include <iostream>
+#include <quorate.hpp>
 #include <quorate/log_stores/rocksdb.hpp>
-#include <quorate/node.hpp>
 #include <string>
 #include <vector>
 
