@@ -170,16 +170,15 @@ public:
 
     /// Returns false if it takes no more rows.
     bool operator()(std::string_view key, std::string_view value) {
-        auto const index = entry_key::index_of(key);
-        if (!index || (count_ != 0 && bytes_.size() + value.size() > bytes_max_)) return false;
-        has_gap_ = has_gap_ || *index != first_ + count_;
+        if (!entry_key::index_of(key)) return false;
+        if (count_ != 0 && bytes_.size() + value.size() > bytes_max_) return false;
         bytes_.bytes(row_bytes(value));
         return ++count_ < entries_max_;
     }
     /// Appends the run, if it has entries. Fails with store_corrupt if one is damaged or missing.
     failure finish(bool may_be_empty, entry_runs& out) const {
         auto run = check_run(first_, count_, shared_bytes::copy_of(bytes_.view()));
-        if (!run || has_gap_ || (count_ == 0 && !may_be_empty))
+        if (!run || (count_ == 0 && !may_be_empty))
             return {errc::store_corrupt,
                     codecs::concat({"missing or damaged entries between log index ", first_.value,
                                     " and ", first_.value + count_, "; replace this member"})};
@@ -193,7 +192,6 @@ private:
     std::uint64_t bytes_max_;
     writer bytes_;
     std::uint32_t count_ = 0;
-    bool has_gap_ = false;
 };
 
 }  // namespace quorate::inline v1::log_stores
