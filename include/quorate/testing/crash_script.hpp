@@ -205,9 +205,14 @@ bool sync_all(Store& store, crash_history& h, Alive alive) {
     store.end_sync();
     h.promised = h.records.size();
     if constexpr (log_stores::log_maintainer<Store>)
-        while (store.is_maintenance_due())
+        for (int pieces = 0; store.is_maintenance_due(); ++pieces) {
+            if (pieces == 100'000) {
+                h.stopped = {errc::store_io, "maintain: must come to an end"};
+                return false;
+            }
             if (auto const f = store.maintain(); !is_short(f) && !passes(store, f, h, alive))
                 return false;
+        }
     return true;
 }
 

@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <exception>
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/reader.hpp>
@@ -16,6 +15,7 @@
 #include <quorate/testing/finding_list.hpp>
 #include <quorate/testing/piece_source.hpp>
 #include <quorate/testing/saved_state.hpp>
+#include <quorate/testing/scenario.hpp>
 #include <quorate/testing/time_stamps.hpp>
 #include <quorate/timing/access.hpp>
 #include <quorate/types.hpp>
@@ -351,12 +351,8 @@ template <class Place, class Command>
 std::vector<std::string> durable_machine_suite(Place&& place,
                                                std::vector<Command> const& commands) {
     durable_machine_probe<std::remove_reference_t<Place>> probe{place};
-    try {
-        probe.run(commands);
-    } catch (std::exception const& e) {
-        probe.findings.push_back(std::string{"the state machine must not throw, but threw: "} +
-                                 e.what());
-    }
+    auto const thrown = testing::run_scenario([&] { probe.run(commands); });
+    if (!thrown.empty()) probe.findings.push_back("the state machine " + thrown);
     return probe.findings;
 }
 

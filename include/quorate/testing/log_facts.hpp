@@ -29,6 +29,17 @@ inline entry_run make_run(std::uint64_t term, std::uint64_t first, std::uint32_t
     return {{first}, count, std::move(bytes)};
 }
 
+/// One run of these consecutive ones. Precondition: there is at least one.
+inline entry_run join_runs(std::vector<entry_run> const& runs) {
+    std::vector<std::byte> bytes;
+    std::uint32_t count = 0;
+    for (auto const& run : runs) {
+        bytes.insert(bytes.end(), run.bytes.view().begin(), run.bytes.view().end());
+        count += run.count;
+    }
+    return {runs.front().first, count, shared_bytes::copy_of(bytes)};
+}
+
 /// A base at that entry, with two configurations if its index is even: a change is half done there.
 /// The older one is of term 1. Precondition: at.index is at least 2.
 inline log_base make_base(log_id at, std::size_t payload = 40) {
@@ -92,6 +103,16 @@ private:
     }
 };
 
+/// Names the first part in which two logs differ, in the words of `recovered_log`.
+inline char const* first_difference(log_facts const& a, log_facts const& b) {
+    if (a.cluster != b.cluster) return "`identity.cluster`";
+    if (a.ballot != b.ballot) return "`ballot`";
+    if (a.joined != b.joined) return "`joined`";
+    if (a.base != b.base) return "`base`";
+    if (a.last() != b.last()) return "`last`";
+    return a.entries != b.entries ? "the entries" : "`configurations`";
+}
+
 /// What a store says that was just opened: what open reported, and all entries, read from the disk.
 /// If the two do not agree, `error` says so and the result is empty.
 template <class Store>
@@ -109,13 +130,14 @@ log_facts facts_of(Store& store, recovered_log const& r, failure& error) {
         entry_runs runs;
         error = store.read(i, 5, 3000, runs);
         if (error) return {};
-        if (runs.empty()) return refuse("an entry that open reported cannot be read");
+        auto const first = i;
         for (auto const& run : runs) {
             if (run.first != i || !check_run(run.first, run.count, run.bytes))
                 return refuse("read returned entries that are out of order, incomplete or damaged");
             facts.append(run);
-            i = next(run.last());
+            i = i + run.count;
         }
+        if (i == first) return refuse("an entry that open reported cannot be read");
     }
     std::size_t run = 0;
     for (auto i = next(r.base.index); i <= r.last; i = next(i)) {

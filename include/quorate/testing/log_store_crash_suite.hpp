@@ -11,9 +11,14 @@
 #include <quorate/testing/crash_disk.hpp>
 #include <quorate/testing/crash_script.hpp>
 #include <quorate/testing/crash_strikes.hpp>
+#include <quorate/testing/finding_list.hpp>
 #include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/log_store_suite.hpp>
+#include <quorate/testing/restarting_store.hpp>
+#include <quorate/testing/scenario.hpp>
 #include <span>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -131,7 +136,9 @@ private:
         return refuse(was || h.states.size() == 1
                           ? if_lost
                           : "open: must recover all synced writes and a prefix of the later ones, "
-                            "but returned a log that never existed");
+                            "but returned a log that never existed",
+                      std::string{"it differs from the last sync in "} +
+                          first_difference(facts, h.states[h.promised]));
     }
     void complain(char const* rule, std::string const& more = {}) {
         findings_.add(rule, more.empty() ? where_ : where_ + ": " + more);
@@ -238,17 +245,47 @@ std::vector<std::string> log_store_crash_suite(Make make, crash_scope const& sco
     using store = std::remove_cvref_t<decltype(make(std::declval<crash_files>()))>;
     static_assert(log_stores::check_operations<store>());
     log_trial<Make> trial{make, scope.script};
-    auto done = strike_everywhere(trial, scope);
-    if (trial.findings.list().empty()) trial.shortages();
-    if (scope.bit_rot) trial.bit_rot();
-    if constexpr (log_stores::log_submitter<store>) {
-        auto once = scope;
-        once.second_crashes = false;  // an opening submits nothing
-        trial.submits = true;
-        if (trial.findings.list().empty()) done += strike_everywhere(trial, once);
-    }
+    crash_counts done;
+    auto const thrown = testing::run_scenario([&] {
+        done = strike_everywhere(trial, scope);
+        if (trial.findings.list().empty()) trial.shortages();
+        if (scope.bit_rot) trial.bit_rot();
+        if constexpr (log_stores::log_submitter<store>) {
+            auto once = scope;
+            once.second_crashes = false;  // an opening submits nothing
+            trial.submits = true;
+            if (trial.findings.list().empty()) done += strike_everywhere(trial, once);
+        }
+    });
+    if (!thrown.empty()) trial.findings.add("the store " + thrown, "the suite ends here");
     if (counts) *counts = done;
     return trial.findings.list();
+}
+
+/// The scenarios of `log_store_suite` with a crash at each `close`, and a second opener.
+template <class MakeWorld>
+std::vector<std::string> scenarios_with_restarts(MakeWorld& make_world) {
+    using world_type = std::remove_reference_t<decltype(make_world())>;
+    using probe = log_store_probe<restarting_store<world_type>>;
+    finding_list found;
+    log_store_cases::for_each<probe>([&](char const* name, void (*scenario)(probe)) {
+        auto&& world = make_world();
+        restarting_store<world_type> store{world};
+        log_store_cases::run_on(probe{store, name + std::string{", with crashes"}, found},
+                                scenario);
+    });
+    if constexpr (!std::is_reference_v<decltype(std::declval<world_type&>().store())>) {
+        auto&& world = make_world();
+        auto const thrown = testing::run_scenario([&] {
+            auto first = world.store();
+            if (first.open(crash_request).second) return;
+            auto second = world.store();
+            found.expect(second.open(crash_request).second.code == errc::store_locked,
+                         "open: must fail with store_locked while another store has the data open");
+        });
+        found.expect(thrown.empty(), "open of data that another store has open: " + thrown);
+    }
+    return found.findings;
 }
 
 /// For a store over something else than `files`: a database, a device, another machine. Crashes
@@ -260,6 +297,9 @@ std::vector<std::string> log_store_crash_suite(Make make, crash_scope const& sco
 ///     };
 ///     auto findings = quorate::testing::log_store_restart_suite(
 ///         [] { return my_world{fresh_directory()}; });
+///
+/// It also runs the scenarios of `log_store_suite` across crashes, and checks that a second store
+/// cannot open the same data.
 template <class MakeWorld>
 std::vector<std::string> log_store_restart_suite(
     MakeWorld make_world, std::span<crash_step const> script = crash_steps::everything,
@@ -270,17 +310,22 @@ std::vector<std::string> log_store_restart_suite(
         auto make = [&]() -> decltype(auto) { return world.store(); };
         auto cut = [&] { world.crash(); };
         static_assert(log_stores::check_operations<std::remove_cvref_t<decltype(make())>>());
-        crash_history h;
-        h.submits = steps % 2 == 1;
-        auto const ended = play(
-            make, [] { return true; }, script, h, steps);
-        if (steps == script.size()) judge_script(ended, h, findings);
-        cut();
         auto const where = "a crash after step " + std::to_string(steps);
-        crash_judge<decltype(make), decltype(cut)>{make, cut, h, where, findings}.judge(h);
+        auto const thrown = testing::run_scenario([&] {
+            crash_history h;
+            h.submits = steps % 2 == 1;
+            auto const ended = play(
+                make, [] { return true; }, script, h, steps);
+            if (steps == script.size()) judge_script(ended, h, findings);
+            cut();
+            crash_judge<decltype(make), decltype(cut)>{make, cut, h, where, findings}.judge(h);
+        });
+        if (!thrown.empty()) findings.add("the store " + thrown, where);
         if (counts) ++counts->changes, ++counts->power_losses;
     }
-    return findings.list();
+    auto all = testing::scenarios_with_restarts(make_world);
+    for (auto& finding : findings.list()) all.push_back(std::move(finding));
+    return all;
 }
 
 }  // namespace quorate::inline v1::testing

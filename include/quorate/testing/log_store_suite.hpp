@@ -6,12 +6,19 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <quorate/log_store.hpp>
 #include <quorate/testing/finding_list.hpp>
 #include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/log_store_model.hpp>
+#include <quorate/testing/log_store_probe.hpp>
+#include <quorate/testing/scenario.hpp>
 #include <string>
 #include <utility>
 #include <vector>
+
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
 
 /// Checks what every log store must do. The result is a list of findings; an empty list is good.
 /// There is no test framework inside, so any framework can print the list.
@@ -20,117 +27,16 @@
 ///         quorate::testing::log_store_suite([] { return my_store{fresh_directory()}; });
 ///
 /// The callable gives a fresh, empty store each time. The suite closes the store and opens it
-/// again, to see what it keeps. The suite cannot cut the power: for crashes see
-/// log_store_crash_suite.hpp.
+/// again, so it does not see what only that object remembers. For that and for crashes, also run a
+/// suite of log_store_crash_suite.hpp.
 namespace quorate::inline v1::testing {
-
-/// Drives one fresh store as a node does, and notes what it does wrong.
-template <log_store Store>
-class log_store_probe {
-public:
-    using store_type = Store;
-
-    log_store_probe(Store& store, std::string name, finding_list& findings)
-        : store_{store}, name_{std::move(name)}, findings_{findings} {}
-
-    void expect(bool good, char const* what) {
-        findings_.expect(good, "log store, in the test of " + name_ + ": " + what);
-    }
-    recovered_log open(open_mode mode = open_mode::create_if_missing) {
-        auto [r, f] = store_.open({mode, {3}, {7, 8}});
-        expect(!f, "open: must succeed");
-        return std::move(r);
-    }
-    recovered_log reopen() {
-        store_.close();
-        return open(open_mode::must_exist);
-    }
-    static entry_run run(term t, log_index first, std::uint32_t count, std::size_t payload,
-                         entry_kind kind = entry_kind::command) {
-        return make_run(t.value, first.value, count, payload, kind);
-    }
-    void append(term t, log_index first, std::uint32_t count, std::size_t payload = 20) {
-        store_.append(run(t, first, count, payload));
-    }
-    void sync() {
-        store_.begin_sync();
-        finish_sync();
-    }
-    void finish_sync() {
-        expect(!store_.sync(), "sync: must succeed");
-        store_.end_sync();
-        if constexpr (log_stores::log_maintainer<Store>) {
-            for (int i = 0; i < 100'000 && store_.is_maintenance_due(); ++i)
-                expect(!store_.maintain(), "maintain: must succeed");
-            expect(!store_.is_maintenance_due(), "maintain: must come to an end");
-        }
-    }
-    /// A node syncs a change only if the store reports it.
-    void sync_after(std::string const& call) {
-        expect(store_.staged(), ("staged() must report unsynced changes after " + call).c_str());
-        sync();
-    }
-    /// The entries from memory, or else from the disk; they are checked.
-    std::vector<log_id> fetch(log_index first, log_index last, std::uint32_t entries_max,
-                              std::uint64_t bytes_max) {
-        std::vector<log_id> found;
-        for (auto i = first; i <= last;) {
-            entry_runs runs;
-            auto const loaded = store_.load(i, entries_max, bytes_max, runs);
-            if (loaded == 0) {
-                expect(runs.empty(), "load: must add no entries when it returns 0");
-                expect(!store_.read(i, entries_max, bytes_max, runs), "read: must succeed");
-            }
-            auto const got = take(i, runs, entries_max, found);
-            expect(loaded == 0 || loaded == got,
-                   "load: must return the number of entries it added");
-            std::uint64_t bytes = 0;
-            for (auto const& r : runs) bytes += r.bytes.size();
-            expect(got <= 1 || bytes <= bytes_max,
-                   "load and read must not exceed bytes_max, except with a single entry");
-            if (got == 0) return found;
-            i = i + got;
-        }
-        return found;
-    }
-    /// The entries from the disk alone.
-    std::vector<log_id> read(log_index first, std::uint32_t entries_max, std::uint64_t bytes_max) {
-        entry_runs runs;
-        std::vector<log_id> found;
-        expect(!store_.read(first, entries_max, bytes_max, runs), "read: must succeed");
-        static_cast<void>(take(first, runs, entries_max, found));
-        return found;
-    }
-    Store& store() { return store_; }
-
-private:
-    std::uint64_t take(log_index first, entry_runs const& runs, std::uint32_t entries_max,
-                       std::vector<log_id>& out) {
-        std::uint64_t count = 0;
-        for (auto const& r : runs) {
-            auto const whole = check_run(first + count, r.count, r.bytes);
-            expect(
-                whole.has_value() && r.first == first + count,
-                "the entries that load and read return must be consecutive, complete and intact");
-            if (!whole) return count;
-            for_each_entry(r, [&](entry_view const& e) { out.push_back(e.header.id()); });
-            count += r.count;
-        }
-        expect(count <= entries_max, "load and read must not return more entries than requested");
-        return count;
-    }
-
-    Store& store_;
-    std::string name_;
-    finding_list& findings_;
-};
 
 /// One scenario each; `P` is a log_store_probe.
 namespace log_store_cases {
 
 template <class P>
 void identity(P p) {
-    p.expect(
+    p.require(
         p.store().open({open_mode::must_exist, {3}, {1, 1}}).second.code == errc::store_not_found,
         "open: must_exist must fail with store_not_found if the store was never created");
     auto const first = p.open();
@@ -145,15 +51,25 @@ void identity(P p) {
     p.expect(!p.store().staged(),
              "staged() must report no unsynced changes after everything was synced");
     p.store().close();
-    auto const [second, f] = p.store().open({open_mode::create_if_missing, {3}, {9, 9}});
-    p.expect(!f && !second.created && second.start == start_number{2},
+    auto const second = p.open({open_mode::create_if_missing, {3}, {9, 9}});
+    p.expect(!second.created, "open must report created = false if the store existed");
+    p.expect(second.start == start_number{2},
              "each open must report a `start` (the count of opens) that is one higher");
     p.expect(second.identity == store_identity{{3}, {7, 8}, {5, 6}},
              "open must report the node, store and cluster IDs that were stored before");
     p.store().close();
-    p.expect(
-        p.store().open({open_mode::must_exist, {4}, {9, 9}}).second.code == errc::store_foreign,
-        "open: must fail with store_foreign on another node's store");
+    for (auto const mode : {open_mode::must_exist, open_mode::create_if_missing})
+        p.require(p.store().open({mode, {4}, {9, 9}}).second.code == errc::store_foreign,
+                  "open: must fail with store_foreign on another node's store");
+    auto const third = p.open();
+    p.expect(third.identity == second.identity,
+             "open: must not change the stored IDs when it fails with store_foreign");
+    p.expect(second.start < third.start && third.start < p.reopen().start,
+             "open: must store the new `start` itself, because no sync may follow");
+    p.store().bind_cluster({6, 5});
+    p.sync();
+    p.expect(p.reopen().identity.cluster == cluster_id{6, 5},
+             "bind_cluster: must replace an earlier cluster ID, as a recovery does");
 }
 
 template <class P>
@@ -188,7 +104,9 @@ void joined(P p) {
     p.sync();
     p.store().truncate_after({1});
     p.sync();
-    p.expect(p.reopen().joined == log_index{3},
+    auto const r = p.reopen();
+    p.expect(r.last == log_index{1}, "truncate_after(i) must keep entry i, and no later one");
+    p.expect(r.joined == log_index{3},
              "a truncation must not change the index passed to save_joined, which open reports");
     p.store().save_joined({1});
     p.sync_after("save_joined");
@@ -196,6 +114,10 @@ void joined(P p) {
              "open must report in `joined` the index last passed to save_joined");
     p.expect(p.reopen().joined == log_index{1},
              "the index passed to save_joined must survive every reopening");
+    p.store().save_joined(in_repair);
+    p.sync();
+    p.expect(p.reopen().joined == in_repair,
+             "save_joined: must store any value, also in_repair, which is 2^64 - 1");
 }
 
 template <class P>
@@ -218,6 +140,8 @@ void entries(P p) {
              "read: must succeed and return no entries for an index before the first entry");
     p.expect(p.fetch({20}, {20}, 1, 1).size() == 1,
              "at least one entry must be returned, even if it exceeds the byte limit");
+    p.expect(p.read({20}, 5, 1).size() == 1,
+             "read: must return the first entry even if it alone exceeds bytes_max");
     p.expect(p.read({20}, 100, 300).size() == 2, "read: must return all that fit in bytes_max");
     entry_runs runs;
     p.expect(p.store().load({213}, 5, 1000, runs) == 0,
@@ -261,7 +185,7 @@ void truncations(P p) {
              "read must not return entries that truncate_after removed");
     auto const r = p.reopen();
     std::vector<term_run> const terms{{{1}, {1}}, {{2}, {11}}, {{3}, {14}}};
-    p.expect(r.last == log_index{16} && r.terms == terms, "truncations must survive reopening");
+    p.require(r.last == log_index{16} && r.terms == terms, "truncations must survive reopening");
     p.expect(good(p.fetch({1}, {16}, 4, 1000)),
              "entries that truncate_after removed must stay gone after reopening");
     p.store().truncate_after({2});
@@ -286,7 +210,7 @@ void preview(P p) {
     request.preview = [](void* all, entry_view const& e) {
         static_cast<std::vector<log_id>*>(all)->push_back(e.header.id());
     };
-    p.expect(!p.store().open(request).second, "open: must succeed");
+    static_cast<void>(p.open(request));
     if (passed.empty()) return;
     for (log_id const id : p.read(passed.front().index, 100, 100000))
         p.expect(std::ranges::find(passed, id) != passed.end(),
@@ -335,9 +259,9 @@ void compactions(P p) {
     p.sync();
     auto const r = p.reopen();
     std::vector<term_run> const terms{{{1}, {9}}, {{2}, {11}}};
-    p.expect(r.base == base.at && r.last == log_index{20} && r.terms == terms,
-             "open must report as `base` the highest entry passed to compact_to, and the later "
-             "entries' terms");
+    p.require(r.base == base.at && r.last == log_index{20} && r.terms == terms,
+              "open must report as `base` the highest entry passed to compact_to, and the later "
+              "entries' terms");
     p.expect(has_configurations(r, base, {{{2}, {11}}}),
              "open must report all membership configurations that were passed to compact_to, "
              "followed by those still in the log");
@@ -351,10 +275,10 @@ void compactions(P p) {
     p.store().truncate_after({20});
     p.sync();
     auto const empty = p.reopen();
-    p.expect(empty.base == all.at && empty.last == log_index{20} && empty.terms.empty() &&
-                 has_configurations(empty, all, {}),
-             "after compact_to of the last entry, open must report an empty log that ends at that "
-             "entry, and the configurations passed to compact_to");
+    p.require(empty.base == all.at && empty.last == log_index{20} && empty.terms.empty() &&
+                  has_configurations(empty, all, {}),
+              "after compact_to of the last entry, open must report an empty log that ends at that "
+              "entry, and the configurations passed to compact_to");
     p.append({5}, {21}, 3);
     p.sync();
     p.expect(p.read({21}, 9, 1000).size() == 3, "append must work after a compaction");
@@ -398,6 +322,11 @@ void resets(P p) {
     p.expect(
         last.base == below.at && last.last == log_index{8} && has_configurations(last, below, {}),
         "open must report the entry (as `base`) and configurations of the last reset_to");
+    p.store().reset_to({});
+    p.sync();
+    auto const none = p.reopen();
+    p.expect(none.base == log_id{} && !none.last && none.configurations.empty(),
+             "reset_to: the base {0, 0} has no configurations, and must leave an empty log");
 }
 
 template <class P>
@@ -459,6 +388,95 @@ void new_leader(P p) {
     p.expect(reset.identity.cluster == cluster_id{5, 6}, "reset_to: must keep the cluster ID");
 }
 
+/// A node applies an entry as soon as other nodes have made it durable, and then releases it.
+template <class P>
+void releases(P p) {
+    static_cast<void>(p.open());
+    auto const expect_in_memory = [&](log_id id, std::string const& when) {
+        p.store().release(id.index);
+        entry_runs runs;
+        p.require(p.store().load(id.index, 1, 1000, runs) == 1 && runs.size() == 1,
+                  "release: must keep an entry for load until it is durable, also " + when);
+    };
+    p.append({1}, {1}, 10);
+    p.store().begin_sync();
+    expect_in_memory({{1}, {2}}, "between begin_sync and end_sync");
+    p.finish_sync();
+    p.store().truncate_after({4});
+    p.append({2}, {5}, 6);
+    expect_in_memory({{2}, {5}}, "if it replaces a durable one that truncate_after removed");
+    p.store().begin_sync();
+    p.store().truncate_after({6});
+    p.append({3}, {7}, 2);
+    p.finish_sync();
+    expect_in_memory({{3}, {7}}, "if it replaces one that was truncated during a sync");
+    p.append({3}, {9}, 4);
+    p.sync();
+    p.store().reset_to(make_base({{4}, {8}}));
+    p.append({4}, {9}, 1);
+    expect_in_memory({{4}, {9}}, "after reset_to an index before the log's end");
+    entry_runs runs;
+    p.expect(p.store().load({9}, 5, 1, runs) == 1,
+             "load: must return the first entry even if it alone exceeds bytes_max");
+    p.sync();
+}
+
+/// A follower appends what one message brings as one run.
+template <class P>
+void mixed_runs(P p) {
+    static_cast<void>(p.open());
+    p.store().append(
+        join_runs({P::run({1}, {1}, 2, 20), P::run({2}, {3}, 1, 0, entry_kind::blank),
+                   P::run({2}, {4}, 1, 33, entry_kind::configuration), P::run({3}, {5}, 2, 20)}));
+    p.sync();
+    auto const r = p.reopen();
+    p.require(r.last == log_index{6}, "append: must store every entry of a run");
+    p.expect(r.terms == std::vector<term_run>{{{1}, {1}}, {{2}, {3}}, {{3}, {5}}},
+             "open: `terms` must have every term, also one that begins inside an appended run");
+    p.expect(has_configurations(r, {}, {{{2}, {4}}}),
+             "open must report every configuration, also one in the middle of an appended run");
+    auto base = make_base({{2}, {4}}, 3000);
+    auto zeros = shared_bytes::allocate(3000);
+    std::memset(zeros.mutable_data(), 0, zeros.size());
+    base.configurations.front().payload = std::move(zeros);
+    p.store().compact_to(base);
+    p.sync();
+    p.expect(has_configurations(p.reopen(), base, {}),
+             "open must report each configuration of the base once, with all its bytes, which may "
+             "be zeros");
+}
+
+/// The indexes pass 9, 99, 255 and 999.
+template <class P>
+void long_log(P p) {
+    static_cast<void>(p.open());
+    std::string const advice = "; keys must sort as numbers, such as big-endian ones";
+    for (std::uint64_t first = 1; first <= 1100; first += 100) p.append({1}, {first}, 100, 1);
+    p.sync();
+    p.require(p.reopen().last == log_index{1100},
+              "open must report the highest index as `last`" + advice);
+    p.store().compact_to(make_base({{1}, {95}}));
+    p.store().truncate_after({1005});
+    p.sync();
+    p.require(
+        p.reopen().last == log_index{1005} && p.fetch({96}, {1005}, 2000, 1U << 20U).size() == 910,
+        "compact_to and truncate_after must keep the entries between them" + advice);
+}
+
+template <class P>
+void large_ids(P p) {
+    constexpr auto large = ~std::uint64_t{0} - 9;
+    store_identity const own{{large}, {large + 1, large + 2}, {large + 3, large + 4}};
+    static_cast<void>(p.open({open_mode::create_if_missing, own.node, own.store}));
+    p.store().bind_cluster(own.cluster);
+    p.sync();
+    p.store().close();
+    auto const [r, f] = p.store().open({open_mode::must_exist, own.node, {1, 1}});
+    p.require(
+        !f && r.identity == own,
+        "the node ID and both halves of the store and cluster IDs need 64 unsigned bits each");
+}
+
 template <class P>
 void large_values(P p) {
     static_cast<void>(p.open());
@@ -471,9 +489,9 @@ void large_values(P p) {
     p.store().save_joined({large});
     p.sync();
     auto const r = p.reopen();
-    p.expect(r.ballot == vote && r.joined.value == large && r.last.value == large + 2 &&
-                 r.base == log_id{{large}, {large}},
-             "terms, indexes and IDs must be stored with 64 bits");
+    p.require(r.ballot == vote && r.joined.value == large && r.last.value == large + 2 &&
+                  r.base == log_id{{large}, {large}},
+              "terms, indexes and IDs must be stored with 64 bits");
     p.expect(p.fetch({large + 1}, {large + 2}, 9, 1U << 20U).size() == 2,
              "entries of more than 64 KiB must be readable");
     if constexpr (log_stores::bounded_log<typename P::store_type>) {
@@ -508,7 +526,7 @@ void commit_and_repair(P p) {
     request.refuse_repair = [](auto const&, auto const&) { return failure{}; };
     request.anew = &base;
     auto const [opened, refused] = p.store().open(request);
-    if (refused) return;
+    if (refused) end_scenario();
     for (auto const& r : {opened, p.reopen()}) {
         p.expect(r.last == before.last || r.joined == in_repair,
                  "open: a store that drops entries for `anew` must report joined = in_repair, also "
@@ -531,7 +549,7 @@ void submissions(P p) {
             if constexpr (log_stores::log_overlapper<typename P::store_type>)
                 if (is_submitted) static_cast<void>(store.submit_next_sync(-1));
             if (!is_submitted || !store.confirm_sync())
-                p.expect(!store.sync(), "sync: must succeed");
+                p.require(!store.sync(), "sync: must succeed");
             store.end_sync();
         }
         p.sync();
@@ -540,36 +558,59 @@ void submissions(P p) {
     }
 }
 
+/// Calls `run(name, scenario)` for each scenario.
+template <class P, class Run>
+void for_each(Run run) {
+    run("its identity", identity<P>);
+    run("terms and votes", ballots<P>);
+    run("save_joined", joined<P>);
+    run("appending and reading", entries<P>);
+    run("truncation", truncations<P>);
+    run("open_request::preview", preview<P>);
+    run("compaction", compactions<P>);
+    run("reset_to", resets<P>);
+    run("appending during a sync", gathering<P>);
+    run("a change of leader", new_leader<P>);
+    run("release", releases<P>);
+    run("runs with several terms", mixed_runs<P>);
+    run("a long log", long_log<P>);
+    run("large IDs", large_ids<P>);
+    run("large values", large_values<P>);
+    run("save_commit and repair", commit_and_repair<P>);
+    run("submitted syncs", submissions<P>);
+    run(
+        "calls in any order", +[](P p) { log_store_model<P>{p}.run(); });
+}
+
+/// Runs one scenario on a store that has not been opened.
+template <class P>
+void run_on(P probe, void (*scenario)(P)) {
+    auto const thrown = testing::run_scenario([&] {
+        scenario(probe);
+        probe.store().close();
+    });
+    probe.expect(thrown.empty(), thrown);
+}
+
 }  // namespace log_store_cases
 
-/// Runs every scenario on a store of its own.
+/// Runs every scenario on a store of its own. A scenario ends at a failed `open` or `sync`, and at
+/// an exception.
 template <class Make>
 std::vector<std::string> log_store_suite(Make make) {
     using store = decltype(make());
     static_assert(log_stores::check_operations<store>());
     using probe = log_store_probe<store>;
     finding_list found;
-    auto const on_fresh = [&](char const* name, void (*scenario)(probe)) {
+    log_store_cases::for_each<probe>([&](char const* name, void (*scenario)(probe)) {
         auto s = make();
-        scenario(probe{s, name, found});
-        s.close();
-    };
-    on_fresh("its identity", log_store_cases::identity<probe>);
-    on_fresh("terms and votes", log_store_cases::ballots<probe>);
-    on_fresh("save_joined", log_store_cases::joined<probe>);
-    on_fresh("appending and reading", log_store_cases::entries<probe>);
-    on_fresh("truncation", log_store_cases::truncations<probe>);
-    on_fresh("open_request::preview", log_store_cases::preview<probe>);
-    on_fresh("compaction", log_store_cases::compactions<probe>);
-    on_fresh("reset_to", log_store_cases::resets<probe>);
-    on_fresh("appending during a sync", log_store_cases::gathering<probe>);
-    on_fresh("a change of leader", log_store_cases::new_leader<probe>);
-    on_fresh("large values", log_store_cases::large_values<probe>);
-    on_fresh("save_commit and repair", log_store_cases::commit_and_repair<probe>);
-    on_fresh("submitted syncs", log_store_cases::submissions<probe>);
+        log_store_cases::run_on(probe{s, name, found}, scenario);
+    });
     return found.findings;
 }
 
 }  // namespace quorate::inline v1::testing
+
+#include <quorate/macros/pop.hpp>
 
 #endif

@@ -60,8 +60,8 @@ inline snapshot_sample make_sample(std::uint64_t index, std::size_t bytes,
 /// Writes the chunks that the draft lacks, up to `end`.
 template <class Draft>
 failure write_chunks(Draft& d, snapshot_sample const& s, std::uint32_t end) {
-    while (d.chunks() < end)
-        if (auto f = d.write(s.chunk(d.chunks()))) return f;
+    for (std::uint32_t n = d.chunks(); n < end; ++n)
+        if (auto f = d.write(s.chunk(n))) return f;
     return {};
 }
 

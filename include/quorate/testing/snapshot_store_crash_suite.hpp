@@ -10,6 +10,7 @@
 #include <quorate/snapshot_store.hpp>
 #include <quorate/testing/crash_disk.hpp>
 #include <quorate/testing/crash_strikes.hpp>
+#include <quorate/testing/scenario.hpp>
 #include <quorate/testing/snapshot_sample.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -148,7 +149,10 @@ private:
     std::vector<snapshot_id> look(snapshot_history const& h, char const* if_lost) {
         auto&& store = make_();
         auto const [found, f] = store.open();
-        if (f) complain("open: fails", f.text);
+        if (f) {
+            complain("open: fails", f.text);
+            return {};
+        }
         std::size_t known = 0;
         for (auto const& s : h.certain)
             if (std::ranges::count(found.whole, s.id()) == 0) complain(if_lost);
@@ -187,7 +191,8 @@ private:
         static_cast<void>(
             look(h, "a snapshot that was saved after recovering from a crash is gone"));
         auto&& store = make_();
-        auto const found = store.open().first;
+        auto const [found, refused] = store.open();
+        if (refused) return complain("open: fails", refused.text);
         for (auto const* list : {&found.whole, &found.parts})
             for (auto const& id : *list) static_cast<void>(store.remove(id));
         auto const left = store.open().first;
@@ -311,9 +316,13 @@ std::vector<std::string> snapshot_store_crash_suite(Make make, strike_scope cons
     using store = std::remove_cvref_t<decltype(make(std::declval<crash_files>()))>;
     static_assert(check_snapshot_store<store>());
     snapshot_trial<Make> trial{make};
-    trial.damages();
-    trial.shortages();
-    auto const done = strike_everywhere(trial, scope);
+    crash_counts done;
+    auto const thrown = testing::run_scenario([&] {
+        trial.damages();
+        trial.shortages();
+        done = strike_everywhere(trial, scope);
+    });
+    if (!thrown.empty()) trial.findings.add("the store " + thrown, "the suite ends here");
     if (counts) *counts = done;
     return trial.findings.list();
 }

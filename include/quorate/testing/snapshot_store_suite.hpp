@@ -11,6 +11,7 @@
 #include <quorate/snapshot_store.hpp>
 #include <quorate/testing/finding_list.hpp>
 #include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/scenario.hpp>
 #include <quorate/testing/snapshot_sample.hpp>
 #include <quorate/types.hpp>
 #include <string>
@@ -42,7 +43,8 @@ public:
     }
     found_snapshots open() {
         auto [found, f] = store.open();
-        expect(!f, "open: must succeed");
+        expect(!f, ("open: must succeed, but failed: " + f.text).c_str());
+        if (f) end_scenario();
         expect(found.whole == store.list(), "open: must report the same snapshots as list");
         return std::move(found);
     }
@@ -278,7 +280,9 @@ std::vector<std::string> snapshot_store_suite(Make make) {
     finding_list found;
     auto const on_fresh = [&](char const* name, void (*scenario)(probe)) {
         auto s = make();
-        scenario(probe{s, name, found});
+        probe p{s, name, found};
+        auto const thrown = testing::run_scenario([&] { scenario(p); });
+        p.expect(thrown.empty(), thrown.c_str());
     };
     on_fresh("saving and listing", snapshot_store_cases::contents<probe>);
     on_fresh("unfinished snapshots", snapshot_store_cases::drafts<probe>);
