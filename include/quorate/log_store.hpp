@@ -17,176 +17,185 @@
 #include <utility>
 #include <vector>
 
-/// The contract of a log store: one ordered stream of ballots, entries, truncations and
-/// compactions, and what of it survives a crash.
+/// The contract of a log store, which durably keeps a node's entries, term and vote.
 ///
-/// A store has two sides. The *staging* side (`save_ballot`, `save_joined`, `append`,
+/// Threads: A store has two sides. The *staging* side (`save_ballot`, `save_joined`, `append`,
 /// `truncate_after`, `compact_to`, `reset_to`, `bind_cluster`, `load`, `release`, `staged`,
-/// `begin_sync`, `end_sync`) never blocks and is called on the node's strand. The *blocking* side
-/// (`open`, `sync`, `read`, `close`) is called on the executor that the user gave for the disk, one
-/// call at a time. It may run while the staging side goes on, so the two sides may share only what
-/// begin_sync and end_sync hand over. A store that does not block (`blocking == false`) is called
-/// in place, on the strand.
+/// `begin_sync`, `end_sync`) is called on the node's strand, and must not block. The *blocking*
+/// side (`open`, `sync`, `read`, `close`) is called on `node_options::disk`, one call at a time.
+/// Both sides may run at once, so they may share only what `begin_sync` and `end_sync` hand over. A
+/// store with `blocking == false` gets all calls on the strand.
 ///
-/// A node that has been idle for a while calls begin_sync, sync and end_sync once with nothing
-/// staged. A store may then leave a mark behind its last batch, so that recovery can tell damage of
-/// that batch from a torn tail. If it has a static `mark_bytes`, the log counts so many bytes for
-/// each mark when the node decides whether a snapshot is due.
+/// Durability: Once `sync` has succeeded, all changes that were staged before its `begin_sync` are
+/// durable. A crash before that must leave a prefix of them, in the order of the calls. What `open`
+/// reports must be durable too, although it may have come from the system's cache
+/// (rule: found-is-not-durable; Z63). No truncation, compaction or reset changes the ballot, the
+/// IDs, or the index of `save_joined` (rule: arrived-before-campaign; Z67).
 ///
-/// Order and durability: once `sync` has succeeded, everything that was staged before its
-/// `begin_sync` is durable. A crash before that leaves a prefix of it, in the order of staging. A
-/// failure of `sync` is final: the store answers every later call with a failure. A second try
-/// could succeed although the data is lost (rule: failed-sync-is-final; Z11). What `open` reports
-/// is durable when it returns: a restart finds bytes in a cache that the disk may not have
-/// (rule: found-is-not-durable; Z63).
+/// The base: A log that was compacted or reset begins after its *base*. The store keeps the base's
+/// term, index and configurations (rule: base-keeps-its-configuration). It may free the space of
+/// the removed entries later.
 ///
-/// Only `store_shortage` is not final: the system was short of something, and what the call should
-/// write next was not begun. The node makes the same call of `sync` or `read` again, without
-/// another `begin_sync` (rule: shortage-is-no-damage; Z71).
+/// Idle syncs: An idle node calls `begin_sync`, `sync` and `end_sync` once with nothing staged. A
+/// store may then write a mark after its last batch, to tell damage of that batch from a torn
+/// write. If it has a static `mark_bytes`, each mark counts as that many bytes towards the next
+/// snapshot.
 ///
-/// The newest ballot counts, and so does the newest `save_joined`; no truncation, compaction or
-/// reset takes them along. A node that forgot that it has arrived would wait until a leader says it
-/// again, and where all nodes wait, there is never a leader (rule: arrived-before-campaign; Z67).
+/// Errors: A failure of `sync` is final, and all later calls must fail too. A second attempt could
+/// succeed although the data is lost (rule: failed-sync-is-final; Z11). The exception is
+/// `store_shortage`, which means that a resource was short and the next write was not begun. The
+/// node then repeats the `sync` or `read`, without another `begin_sync`
+/// (rule: shortage-is-no-damage; Z71). Report damage as `store_corrupt`, never as a shorter log. An
+/// exception from a blocking call stops the node with `store_io`.
 ///
-/// A node makes its store with a constructor that takes the member type `options`. If those have a
-/// `std::string directory`, it keeps its snapshots and its own small records there. Otherwise set
-/// `node_options::snapshots.directory`: a log is not compacted while its snapshots are in memory,
-/// unless it is a `volatile_log`.
+/// Checks: A node stops with `store_corrupt` if `open` reports an impossible log, if `load` or
+/// `read` returns other indexes than requested, or if `read` returns a damaged or outdated entry,
+/// or nothing for a durable one (rule: store-answers-are-checked).
 ///
-/// The bytes that `load` and `read` return must never change, because the node may keep them. While
-/// a store is open, another `open` of its data must fail with `store_locked`.
+/// Files: A node constructs its store from the member type `options`. If those have a `std::string
+/// directory`, the node keeps its snapshots and its own small records there. Otherwise set
+/// `node_options::snapshots.directory`, which then holds both. Without either directory, only a
+/// `volatile_log` starts. Resolve paths in the constructor, because the working directory may
+/// change. While a store is open, another `open` of its data must fail with `store_locked`.
 ///
-/// A log that was compacted or reset begins behind its *base*. The store keeps what a node needs of
-/// the entries before: the id of the last one, and the configuration that was in force there
-/// (rule: base-keeps-its-configuration). It frees the space of the others when that delays nobody.
+/// Lifetime: The bytes that `load` and `read` return must never change, because the node may keep
+/// them.
 namespace quorate::inline v1 {
 
-/// Which store this is.
+/// The node, incarnation and cluster to which a store belongs.
 struct store_identity {
-    node_id node;        ///< whose data this is
-    incarnation store;   ///< drawn when the store was made; another store is another node
-    cluster_id cluster;  ///< none until bound
+    node_id node;        ///< The node that owns the data.
+    incarnation store;   ///< The `open_request::fresh` with which the store was created.
+    cluster_id cluster;  ///< The last argument of `bind_cluster`, or zero.
     friend bool operator==(store_identity const&, store_identity const&) = default;
 };
 
-/// What a store held when it was opened; all of it is durable.
+/// The durable state that `open` found in a store.
 struct recovered_log {
-    store_identity identity;
-    start_number start;    ///< of this opening: one more than the one before
-    bool created = false;  ///< there was no store before
-    quorate::ballot ballot;
-    /// Where a leader told this node that its log had reached a committed index; none: never.
-    /// `in_repair`: the store has lost entries that were durable.
+    store_identity identity;  ///< The IDs of the store.
+    start_number start;       ///< The count of opens, including this one. `open` must store it.
+    bool created = false;     ///< Whether this call has created the store.
+    quorate::ballot ballot;   ///< The last argument of `save_ballot`.
+    /// The last argument of `save_joined`, or 0. It is the index at which a leader confirmed that
+    /// this log had caught up. `in_repair` means that the store has lost durable entries.
     log_index joined;
-    log_id base;     ///< the log begins behind it; {0, 0} as long as nothing was compacted
-    log_index last;  ///< base.index if the log is empty
-    std::vector<term_run> terms;  ///< ascending, covering (base, last]
-    /// Ascending: those of the base, as log_base has them, then those in the log.
+    log_id base;     ///< The entry after which the log begins; {0, 0} before any compaction.
+    log_index last;  ///< The last index, which is `base.index` if the log is empty.
+    /// Each term of the entries after `base`, with its first index there, in ascending order.
+    std::vector<term_run> terms;
+    /// The configurations of the `log_base`, and then each configuration entry of the log.
     std::vector<stored_configuration> configurations;
-    std::uint64_t bytes = 0;  ///< of the disk that the log takes behind its base; 0: not known
-    /// One line for the operator, such as that a torn tail was cut; mostly empty.
+    std::uint64_t bytes = 0;  ///< The disk space of the entries after `base`; 0 if unknown.
+    /// An optional line for the operator, for example that a torn write was discarded.
     std::string note;
-    /// An entry that the node knew to be committed, at most `last`; none if the store does not keep
-    /// that (`commit_keeper`), or has lost it.
+    /// An index that `save_commit` got, and at most `last`. It is 0 if the store is no
+    /// `commit_keeper`, or has lost the index.
     log_index commit{};
 };
 
-/// May `open` make a store?
+/// Whether `open` may create a missing store.
 enum class open_mode : std::uint8_t {
-    must_exist,         ///< for `async_open`: store_not_found if there is none
-    create_if_missing,  ///< for `async_bootstrap` and `async_join`
+    must_exist,         ///< A missing store fails with store_not_found, as for `async_open`.
+    create_if_missing,  ///< A missing store is created, as for `async_start`.
 };
 
-/// What `open` is asked for.
+/// The arguments of a log store's `open`.
 struct open_request {
-    open_mode mode = open_mode::must_exist;
-    node_id node;       ///< whose store it must be; otherwise store_foreign
-    incarnation fresh;  ///< the identity of the store if it is made now
-    /// A store may count here what it reads, and fail when nothing more is wanted. Null if nobody
-    /// asks.
+    open_mode mode = open_mode::must_exist;  ///< Whether the store may be created.
+    node_id node;       ///< The owner. Another node's store fails with store_foreign.
+    incarnation fresh;  ///< The store's ID if it is created now.
+    /// Unless this is null, a store may count the bytes that it reads here, and fail if the node
+    /// has been stopped.
     work_progress* progress = nullptr;
 
-    // A store may go on although it has lost entries, if the node gets them back from the others
-    // (rule: lost-log-has-no-vote). Then `joined` says `in_repair` until somebody saves another
-    // one, and ballot, cluster and start number are the newest ones. A store that cannot do that
-    // leaves these two alone.
-
-    /// Says why this store must not, by the newest configuration that is left of it; null: it must
-    /// not. It fails with `store_corrupt` then.
+    /// Decides whether a store that has lost entries may open, so that the node fetches them from
+    /// the others (rule: lost-log-has-no-vote). Pass the configurations that remain. If it is null
+    /// or returns a failure, fail with `store_corrupt`. Otherwise report `joined = in_repair` until
+    /// the next `save_joined`, with the newest ballot, cluster ID and count of opens. A store that
+    /// cannot do that ignores `refuse_repair` and `anew`.
     failure (*refuse_repair)(std::vector<stored_configuration> const&,
                              store_identity const&) = nullptr;
-    /// The log is fine, but the state is lost on which it rests. So it begins anew behind this
-    /// base, and is in repair.
+    /// If set, the snapshot that the log needs is lost. The store then resets its log to this base,
+    /// and reports `joined = in_repair`.
     log_base const* anew = nullptr;
 
     /// A store that reads its entries in `open` may pass them to `preview(preview_context, entry)`,
     /// which saves the node from reading them again to check their types. It may begin at any
     /// index, but must then pass every entry of the opened log from that index on. It may also pass
     /// an entry twice, or one that is no longer in the log. The entry is valid only during the
-    /// call. Null if nobody asks. A store that passes this request to another store, but keeps some
+    /// call. It may be null. A store that passes this request to another store, but keeps some
     /// entries elsewhere, must set it to null.
     void (*preview)(void* context, entry_view const& entry) = nullptr;
-    void* preview_context = nullptr;
+    void* preview_context = nullptr;  ///< The first argument of `preview`.
 };
 
 }  // namespace quorate::inline v1
 
 namespace quorate::inline v1::log_stores {
 
+/// The part of `log_store` that buffers writes without blocking. Each of these calls makes
+/// `staged()` true, and may come while a sync is in flight.
 template <class S>
 concept log_appender = requires(S& s, ballot b, entry_run run, log_index i, log_base base) {
     { s.save_ballot(b) } -> std::same_as<void>;
     { s.save_joined(i) } -> std::same_as<void>;  // see recovered_log::joined
-    // Precondition: run.first is the index behind the last entry, and the bytes were checked.
+    // The entries of a run may differ in term and kind. Precondition: run.first follows the last
+    // entry, and the bytes were checked.
     { s.append(std::move(run)) } -> std::same_as<void>;
-    // Drops the entries behind i. Precondition: i is not before the base.
+    // Drops the entries after i. Precondition: i is not before the base.
     { s.truncate_after(i) } -> std::same_as<void>;
     // Drops the entries up to base.at. Does nothing if the log begins there or later. Precondition:
     // the log holds base.at, and a durable snapshot covers it.
     { s.compact_to(std::move(base)) } -> std::same_as<void>;
-    // Drops all entries. The log begins behind base.at, wherever it ended before. Precondition: a
-    // durable snapshot covers base.at.
+    // Drops all entries. The log begins after base.at, wherever it ended before. Precondition: a
+    // durable snapshot covers base.at, or that is {0, 0}.
     { s.reset_to(std::move(base)) } -> std::same_as<void>;
+    // Replaces the cluster ID.
     { s.bind_cluster(cluster_id{}) } -> std::same_as<void>;
 };
 
+/// The part of `log_store` that makes buffered writes durable.
 template <class S>
 concept log_syncer = requires(S& s) {
     { S::blocking } -> std::convertible_to<bool>;
-    { s.staged() } -> std::same_as<bool>;      // is there anything that no begin_sync took?
+    { s.staged() } -> std::same_as<bool>;      // strand: are there changes since begin_sync?
     { s.begin_sync() } -> std::same_as<void>;  // strand: take what is staged
     { s.sync() } -> std::same_as<failure>;     // disk: make it durable
     { s.end_sync() } -> std::same_as<void>;    // strand: after a sync that succeeded
 };
 
+/// The part of `log_store` that reads entries.
 template <class S>
 concept log_reader = requires(S& s, log_index i, std::uint32_t entries_max, std::uint64_t bytes_max,
                               entry_runs& out) {
-    // Appends consecutive entries from i on to `out`, if they are in memory, as many as fit but at
-    // least one. Gives their number, 0 if entry i is not in memory.
+    // Appends consecutive entries from i on to `out`, as many as fit, but the first even if it
+    // exceeds bytes_max. Returns their number, or 0 if entry i is not in memory. An entry must be
+    // in memory until it is durable.
     { s.load(i, entries_max, bytes_max, out) } -> std::same_as<std::uint32_t>;
-    // The same from the disk, blocking. If i is not in the durable log any more, it gives no
-    // entries and no failure. Entries that cannot be read are a failure, never missing in silence.
+    // Does the same from the disk, and may block. If i is not in the durable log, it succeeds
+    // without entries. An entry that cannot be read is a failure.
     { s.read(i, entries_max, bytes_max, out) } -> std::same_as<failure>;
     // A hint: the entries up to i are applied, and need not stay in memory once they are durable.
-    // Until then `load` must return them, because other nodes can commit an entry first.
+    // Other nodes can commit an entry first. One that replaces a truncated entry is not durable
+    // until its own sync has ended.
     { s.release(i) } -> std::same_as<void>;
 };
 
+/// The part of `log_store` that opens and closes the store.
 template <class S>
 concept log_opener = requires(S& s, open_request const& request) {
-    // If it fails, the log means nothing.
+    // After a failure, the `recovered_log` is ignored, and the store is not open.
     { s.open(request) } -> std::same_as<std::pair<recovered_log, failure>>;
     // What was staged and not synced is lost. The store may be opened again.
     { s.close() } -> std::same_as<void>;
 };
 
-/// What a store may have besides: work that makes later syncs faster, in short pieces. The node
-/// runs at most one piece between two syncs, and more while nothing else is to be done.
+/// A store may have background work that makes later syncs faster, in short pieces. The node runs
+/// at most one piece between two syncs, and more while it is idle.
 template <class S>
 concept log_maintainer = requires(S& s) {
     { s.is_maintenance_due() } -> std::same_as<bool>;  // strand, while no blocking call runs
-    { s.maintain() } -> std::same_as<failure>;         // disk; a failure is final, as of sync
+    { s.maintain() } -> std::same_as<failure>;         // disk; a failure is final
 };
 
 /// How a sync reached the disk.
@@ -196,21 +205,21 @@ enum class sync_path : std::uint8_t {
     refused,  ///< by a blocking write and sync, because the system refuses direct writes
 };
 
-/// What a store may have besides: a sync that begins on the strand, and for which no thread waits.
-/// That saves the way to the disk's executor and back. The store names itself as `submitter`, so
-/// that a class which is derived from it and changes `sync` is not passed by. If it has
-/// `last_sync_path()`, the node calls that on the strand after a sync, and tells its observer. If
-/// its signal may come too early, it has `has_sync_ended()`: false makes the node wait again.
+/// A store may start a sync on the strand, so that no thread waits for it. That saves the round
+/// trip to the disk's executor. The store names itself as `submitter`, so that the `sync` of a
+/// derived class is not bypassed. If it has `last_sync_path()`, the node calls that on the strand
+/// after a sync, for its observer. If its signal may come too early, it has `has_sync_ended()`, and
+/// the node waits again while that is false.
 template <class S>
 concept log_submitter = std::same_as<typename S::submitter, S> && requires(S& s, int signal) {
     // False: this store submits nothing, and needs no signal.
     { s.submits() } -> std::same_as<bool>;
-    // Strand, behind begin_sync: hands what was taken to the device. False if `sync` must do it.
+    // Strand, after begin_sync: hands what was taken to the device. False if `sync` must do it.
     // `signal` is an eventfd, to which the system adds one when the device has answered; negative:
     // there is none. It is the same eventfd until `close`. `sync` or `close` may follow at any
     // time, and wait for that answer first.
     { s.submit_sync(signal) } -> std::same_as<bool>;
-    // Waits for that answer, so the node calls it behind the signal. True: all is as after a `sync`
+    // Waits for that answer, so the node calls it after the signal. True: all is as after a `sync`
     // that has succeeded. False: nothing is promised, and `sync` must follow
     // (rule: confirmed-or-synced).
     { s.confirm_sync() } -> std::same_as<bool>;
@@ -245,7 +254,8 @@ concept log_sharer = std::same_as<typename S::sharer, S> && requires(S& s, void 
 
 /// A store may report the size of the file system that holds it, or nothing if it cannot tell. The
 /// node then rejects writes before the disk is full (`node_options::disk_reserve_bytes`). It is a
-/// blocking call, made about once a second and after many bytes were appended.
+/// blocking call, made about once a second and after many bytes were appended. Without it, the node
+/// measures the disk of the store's `directory`, or else that of the snapshots.
 template <class S>
 concept measuring_log = requires(S& s) {
     { s.free_space() } -> std::same_as<std::optional<disk_space>>;
@@ -375,13 +385,13 @@ inline constexpr node_id owner_host{};
 
 namespace quorate::inline v1 {
 
-/// A type that fulfils the whole contract.
+/// The concept of a log store, which durably keeps a node's entries, term and vote.
 template <class S>
 concept log_store = log_stores::log_appender<S> && log_stores::log_syncer<S> &&
                     log_stores::log_reader<S> && log_stores::log_opener<S>;
 
-/// Says in our words what a log store lacks. `node` calls it, and you may call it under your own
-/// type.
+/// Reports at compile time why a type is not a log store. `node` calls it, and you may use it in a
+/// `static_assert`.
 template <class S>
 consteval bool check_log_store() {
     static_assert(log_stores::check_operations<S>());

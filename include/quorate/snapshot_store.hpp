@@ -38,7 +38,10 @@
 /// made have the size that they have there.
 ///
 /// A store that loses its snapshots when its node ends has `static constexpr bool is_volatile =
-/// true`, or `bool is_volatile() const`. A durable log is then not compacted.
+/// true`, or `bool is_volatile() const`. A node with a durable log then does not start.
+///
+/// If the store's options have a `directory`, the node may keep small files of its own there, which
+/// the store must ignore.
 ///
 /// Threads: every call blocks. The calls of one object (the store, a draft, a source) come one at a
 /// time. Those of several objects may run at once, so that a transfer does not wait until a large

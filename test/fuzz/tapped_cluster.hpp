@@ -15,7 +15,7 @@
 #include <quorate/node.hpp>
 #include <quorate/observers/none.hpp>
 #include <quorate/quorums/majority.hpp>
-#include <quorate/snapshot_stores/memory.hpp>
+#include <quorate/snapshot_stores/files.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/testing/crash_disk.hpp>
 #include <quorate/transports/handshake.hpp>
@@ -92,11 +92,12 @@ struct tapped_policies {
     using quorum = quorate::majority;
     using terms = quorate::sequential_terms;
     using log_store = quorate::log_stores::wal<quorate::testing::crash_files>;
-    using snapshot_store = quorate::snapshot_stores::memory;
+    using snapshot_store = quorate::snapshot_stores::files<quorate::testing::crash_files>;
     using transport = tapped;
     using clock = quorate::clocks::manual;
     using entropy = repeatable_entropy;
     using observer = quorate::observers::none;
+    static constexpr bool separate_file_policies = true;  // the recorded disks have only the logs
 };
 
 class tapped_cluster {
@@ -165,6 +166,7 @@ private:
         o.store.directory = "d";
         o.store.segment_bytes = 8192;
         o.store.files = quorate::testing::crash_files{disk(id)};
+        o.snapshots.files = quorate::testing::crash_files{snapshot_disks_[id - 1]};
         o.transport.hub = &hub_;
         o.transport.listen = address(id);
         o.transport.to = &tape;
@@ -180,6 +182,7 @@ private:
     quorate::transports::in_process_hub hub_;
     quorate::clocks::manual clock_;
     std::array<quorate::testing::crash_disk, size> disks_;
+    std::array<quorate::testing::crash_disk, size> snapshot_disks_;
     std::uint64_t starts_ = 0;
     boost::asio::io_context context_;
     std::array<std::optional<node_type>, size> nodes_;

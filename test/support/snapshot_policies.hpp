@@ -12,6 +12,7 @@
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <quorate/types.hpp>
+#include <string>
 #include <utility>
 
 /// What the parts of a node that work with snapshots need of its policies, without the node.
@@ -42,6 +43,7 @@ public:
     using source = refusing_snapshots::source;
     struct options {
         refusing_snapshots* kept = nullptr;
+        std::string directory{};  ///< for the node's records, if the log has none
     };
 
     explicit kept_snapshots(options const& o) : store_{*o.kept} {}

@@ -33,7 +33,7 @@ template <class Policies>
                  "salvage: this host is a witness, which has no data; use one of the servers"}};
     hosting::stopped_log<Policies> log{options};
     if (auto f = log.open(open_mode::must_exist)) return {{}, std::move(f)};
-    auto types = driver::type_record_in(options, options.store.files, machine.traits());
+    auto types = driver::type_record_in(options.directory, options.store.files, machine.traits());
     if (auto f = types.open(log.store())) return {{}, std::move(f)};
     auto const image = log.find(group);
     if (!image)

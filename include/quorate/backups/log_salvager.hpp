@@ -19,6 +19,7 @@
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
+#include <quorate/driver/store_checks.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
@@ -153,7 +154,7 @@ private:
         auto bad = load();
         while (!bad && turn_.applied < log_.last) {
             entry_runs runs;
-            bad = store_.read(next(turn_.applied), 1024, 1U << 20U, runs);
+            bad = driver::checked_read(store_, next(turn_.applied), 1024, 1U << 20U, runs);
             if (!bad && runs.empty())
                 bad = {errc::store_corrupt, "salvage: the log is incomplete; use another member"};
             for (auto const& entries : runs)

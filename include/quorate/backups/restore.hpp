@@ -20,12 +20,15 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/driver/affiliation.hpp>
+#include <quorate/driver/completed_options.hpp>
+#include <quorate/driver/directories.hpp>
 #include <quorate/driver/index_skip.hpp>
 #include <quorate/driver/lone_start.hpp>
 #include <quorate/driver/lone_survivor.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/restore_record.hpp>
+#include <quorate/driver/snapshots/durability.hpp>
 #include <quorate/driver/snapshots/saved_state.hpp>
 #include <quorate/driver/snapshots/state_types.hpp>
 #include <quorate/driver/store_lane.hpp>
@@ -192,7 +195,7 @@ inline std::uint64_t origin_of(cluster_id old, snapshot_id const& state, std::ui
     return origin | 1U;
 }
 
-/// Records in the directory of the log from which backup it was restored.
+/// Records in the node's directory from which backup it was restored.
 template <class Files>
 failure write_record(Files files, std::string const& directory, restored_node const& r,
                      snapshot_id const& state, snapshot_head const& from) {
@@ -213,7 +216,7 @@ failure write_restored(restored_node const& r, Source& from, std::string const& 
     if (auto f = write_state(r, from, snapshots, progress)) return f;
     if (trial) {  // it loads the copy, because a stream can be read only once
         typename Policies::snapshot_store::source copy;
-        auto const scratch = o.store.directory + "/trial";
+        auto const scratch = driver::record_directory(o) + "/trial";
         auto f = snapshots.pin(snapshots.list().back(), copy);
         if (!f) f = check_loads(trial, copy, name, {}, scratch, progress);
         std::error_code ignored;
@@ -224,13 +227,8 @@ failure write_restored(restored_node const& r, Source& from, std::string const& 
     if (auto f = log.open({open_mode::create_if_missing, r.self.id, r.self.store}).second) return f;
     stage_restored(r, log);
     if (auto f = driver::sync_and_close(log)) return f;
-    // The node reads it with the file policy that `make_type_record` chooses.
-    if constexpr (requires { o.store.files; })
-        return backups::write_record(o.store.files, o.store.directory, r, from.id(), from.head());
-    else if constexpr (requires { o.snapshots.files; })
-        return backups::write_record(o.snapshots.files, o.store.directory, r, from.id(),
-                                     from.head());
-    else return {};
+    return backups::write_record(driver::record_files(o), driver::record_directory(o), r, from.id(),
+                                 from.head());
 }
 
 /// What may be in a directory that counts as empty: what a file system has at its top, the lock
@@ -426,6 +424,51 @@ inline failure check_room(std::filesystem::path directory, std::uint64_t bytes) 
                             bytes, "; free some space"})};
 }
 
+/// Fails unless the node's snapshots are durable, and in the directory that a restore writes.
+template <class Policies>
+failure check_layout(node_options<Policies> const& o) {
+    using log = typename Policies::log_store;
+    using snapshots = typename Policies::snapshot_store;
+    auto const completed = driver::completed(o);
+    if constexpr (driver::may_be_volatile<snapshots>)
+        if (auto f = driver::check_durability<log>(snapshots{completed.snapshots}))
+            return {f.code, "restore: " + f.text};
+    if (driver::directory_in(completed.snapshots).empty())
+        return {errc::option_invalid,
+                "restore: set store.directory, or else snapshots.directory; the snapshot store "
+                "must write there"};
+    if (driver::directory_in(o.store).empty()) {
+        if (!log_stores::volatile_log<log>) return {};
+        return {errc::option_invalid, "restore: the log is volatile; use a durable log store"};
+    }
+    if (driver::directory_in(o.snapshots).empty()) return {};
+    return {errc::option_invalid, "restore: set store.directory, and not snapshots.directory"};
+}
+
+/// Fails unless a log store without a directory has never been created.
+template <class Policies>
+failure check_no_log(node_options<Policies> const& o) {
+    typename Policies::log_store log{o.store};
+    auto bad = log.open({open_mode::must_exist, o.id, {}}).second;
+    if (bad.code == errc::store_not_found) return {};
+    if (bad && bad.code != errc::store_foreign) return bad;
+    if (!bad) log.close();
+    return {errc::option_invalid,
+            "restore: the log store is not empty; use a new one, or delete what an unfinished "
+            "restore has left in it"};
+}
+
+/// Makes `path` the `driver::record_directory` of these options, with the snapshots inside.
+template <class Options>
+void move_to([[maybe_unused]] Options& o, [[maybe_unused]] std::string path) {
+    if constexpr (requires { o.store.directory = path; })
+        if (!driver::directory_in(o.store).empty()) {
+            o.store.directory = path;
+            path += "/snapshots";
+        }
+    if constexpr (requires { o.snapshots.directory = path; }) o.snapshots.directory = path;
+}
+
 /// See below. `from` is open, and `name` is for the texts of failures.
 template <class Policies, class Source>
 std::pair<restored, failure> restore_from(state_versions versions, Source& from,
@@ -438,13 +481,12 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
         return refuse(std::move(f));
     if (auto f = option_checks::validate_file_policies<Policies>(options))
         return refuse(std::move(f));
-    auto const directory = target_of(options.store.directory);
-    if (directory.empty() || !options.snapshots.directory.empty())
-        return refuse(
-            {errc::option_invalid, "restore: set store.directory, and not snapshots.directory"});
-    options.store.directory = codecs::from_path(directory);
+    if (auto f = backups::check_layout(options)) return refuse(std::move(f));
+    auto const directory = target_of(driver::record_directory(options));
     bool exists = false;
-    if (auto f = check_empty(options.store.directory, exists)) return refuse(std::move(f));
+    if (auto f = check_empty(codecs::from_path(directory), exists)) return refuse(std::move(f));
+    if (driver::directory_in(options.store).empty())
+        if (auto f = backups::check_no_log(options)) return refuse(std::move(f));
     if (auto f = from.open()) return refuse(std::move(f));
     if (auto f = check_has_state(from.id(), from.head(), name)) return refuse(std::move(f));
     if (auto f = check_version(versions, from.head(), name)) return refuse(std::move(f));
@@ -459,8 +501,7 @@ std::pair<restored, failure> restore_from(state_versions versions, Source& from,
     if (refused) return refuse(refused);
 
     auto const write = [&, &r = node](std::string const& path, bool as_one_file) {
-        options.store.directory = path;
-        options.snapshots.directory = path + "/snapshots";
+        backups::move_to(options, path);
         if (as_one_file) fit_in_one_file(options.store, 0);
         return write_restored<Policies>(r, from, name, options, trial, progress);
     };
@@ -519,9 +560,13 @@ driver::lone_start<quorum_of<Policies>> awaiting_start(node_options<Policies> co
 /// must stay, such as a mount point. The next try removes it, but asks you to remove what
 /// was moved up already. The snapshots must be in the directory of the log, the default.
 ///
+/// A log store without a directory must be new, and `snapshots.directory` is then the directory
+/// that the restore makes. After a crash, delete that store's data before you try again.
+///
 /// Blocks the calling thread. Errors: option_invalid (the directory is not empty or not named,
-/// `witness` is set, or `skip_ahead` is too large), configuration_invalid, store_* (also of the
-/// backup; store_full: there is too little room), wrong_policies (the state has other types).
+/// the snapshots are volatile, `witness` is set, or `skip_ahead` is too large),
+/// configuration_invalid, store_* (also of the backup; store_full: there is too little room),
+/// wrong_policies (the state has other types).
 template <class Machine, class Policies, class From>
 std::pair<restored, failure> restore(From&& from, node_options<Policies> options,
                                      std::string const& address, work_progress& progress,

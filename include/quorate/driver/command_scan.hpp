@@ -8,6 +8,7 @@
 #include <quorate/codecs/concat.hpp>
 #include <quorate/driver/machine/machine_state.hpp>
 #include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/store_checks.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
@@ -141,7 +142,7 @@ template <class Store>
     while (after < last && !scan.is_decided()) {
         if (auto f = progress.pass(0)) return f;
         runs.clear();
-        if (auto f = store.read(next(after), 1024, 1U << 20U, runs)) return f;
+        if (auto f = driver::checked_read(store, next(after), 1024, 1U << 20U, runs)) return f;
         if (runs.empty()) break;  // reported if the state machine ever needs these entries
         auto const take_all = [&] {
             for (auto const& run : runs)

@@ -24,13 +24,15 @@
 namespace quorate::inline v1::driver {
 
 /// Connects a replica's snapshots to the limit of its log, and to the free space of the log's disk.
-/// A store may have a limit or not. It may measure its own disk, share its host's measurements, or
-/// know nothing about space. This class hides these differences. Only `measure` runs outside the
-/// node's strand.
-template <class Store>
+/// A store may have a limit or not. It may measure its own disk, or share its host's measurements.
+/// For any other durable store, the disk of the node's `Records` is measured. This class hides
+/// these differences. Only `measure` runs outside the node's strand.
+template <class Store, class Records = std::monostate>
 class log_space {
     static constexpr bool has_limit = log_stores::bounded_log<Store>;
-    static constexpr bool measures = log_stores::measuring_log<Store>;
+    static constexpr bool measures =
+        log_stores::measuring_log<Store> ||
+        (log_stores::measuring_log<Records> && !log_stores::volatile_log<Store>);
     static constexpr bool shares = requires(Store& store) { store.shared_space(); };
 
 public:
@@ -125,10 +127,13 @@ public:
         return measures;
     }
     /// Blocks. Precondition: `begin_measuring` has returned true.
-    void measure([[maybe_unused]] Store& store) {
+    void measure([[maybe_unused]] Store& store, [[maybe_unused]] Records& records) {
         if constexpr (measures) {
             assert(monitor_.is_measuring());
-            monitor_.measure([&] { return store.free_space(); });
+            monitor_.measure([&] {
+                if constexpr (log_stores::measuring_log<Store>) return store.free_space();
+                else return records.free_space();
+            });
         }
     }
     /// Passes the result to the status, to the leader and to the snapshots.

@@ -384,7 +384,7 @@ private:
         auto count = entries_max;
         if (store_type::blocking && has_callers && !traits().prefers_large_turns)
             count = disk_.turns().entries(due(raft) - cursor_.applied());
-        if (disk_.store().load(first, count, bytes_max, turn_->entries) != 0) return;
+        if (disk_.load(first, count, bytes_max, turn_->entries) != 0) return;
         asked_for_ = true;
         disk_.want({std::nullopt, first, entries_max, bytes_max});
     }

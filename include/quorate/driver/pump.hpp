@@ -517,7 +517,7 @@ private:
             return true;
         }
         entry_runs runs;
-        auto const count = disk_.store().load(l.first, l.entries_max, room, runs);
+        auto const count = disk_.load(l.first, l.entries_max, room, runs);
         if (count == 0) return disk_.want({l, l.first, l.entries_max, l.bytes_max}), true;
         on_loaded(l, std::move(runs));
         return raft_->last_index() < l.first + count;

@@ -29,8 +29,10 @@
 #include <quorate/driver/quarantine.hpp>
 #include <quorate/driver/quarantine_steps.hpp>
 #include <quorate/driver/rule_keeper.hpp>
+#include <quorate/driver/snapshot_claim.hpp>
 #include <quorate/driver/snapshots/snapshots.hpp>
 #include <quorate/driver/storage_check.hpp>
+#include <quorate/driver/store_checks.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/stored_rules.hpp>
 #include <quorate/driver/type_record.hpp>
@@ -68,6 +70,7 @@ class replica {
 public:
     using quorum = quorum_of<Policies>;
     using store_type = typename Policies::log_store;
+    using space_type = log_space<store_type, type_record_of<Policies>>;
 
     replica(node_options<Policies>& options, context_link<typename Policies::executor>& link,
             mail& mail, hosted_machine machine)
@@ -77,6 +80,7 @@ public:
           says_{options.observer, options.id},
           machine_{std::move(machine), disk_, options},
           types_{make_type_record<Policies>(options, machine_.traits())},
+          claim_{driver::make_snapshot_claim(options)},
           waiters_{network_, disk_, machine_, options, says_.board().now()},
           pump_{network_, disk_, waiters_, options},
           admin_{pump_, network_, machine_.traits(), options},
@@ -437,7 +441,7 @@ private:
         if (raft.base().index || !raft.progress_of(from)) return;
         upkeep_.request();
         snapshots_.compact_early(compaction_need::forced);
-        if (!snapshots_.keeps_log() && !says_.board().now().snapshots.failure)
+        if (!says_.board().now().snapshots.failure)
             network_.send(driver::driver_parcel(raft, from, driver_message::snapshot_promise));
     }
 
@@ -729,15 +733,26 @@ private:
         auto const task = tasks_.current();
         if (task == disk_task::history) return conductor_.record_run();
         if (task == disk_task::origin) return conductor_.save_origin(types_);
-        if (task == disk_task::space) return space_.measure(disk_.store());
+        if (task == disk_task::space) return space_.measure(disk_.store(), types_);
         if (task == disk_task::types) return tasks_.write_types(types_);
         if (task == disk_task::log) {
             if (auto* const request = disk_.opening()) conductor_.prepare(*request);
             disk_.run();
+            if constexpr (!is_hosted<Policies>)
+                if (auto const* const opened = disk_.opened()) accept_log(opened->log);
         }
         if constexpr (shares_log<Policies>)
             if (closes_database()) machine_.hosted().destroy();
         if (auto* const opened = disk_.opened()) conductor_.check_store(*opened, types_);
+        // Like the log's lock, so that a new node need not wait for this node's strand.
+        if (disk_.call() == disk_call::close || (disk_.opening() && !disk_.opened()))
+            claim_.release();
+    }
+    /// Blocks. Nothing else has used the log or the snapshots yet.
+    [[gnu::cold]] void accept_log(recovered_log const& log) {
+        auto bad = check_recovered_log(log, options_.id);
+        if (!bad) bad = guarded("the file policy", [&] { return claim_.acquire(log.identity); });
+        if (bad) disk_.reject_opening(std::move(bad));
     }
     void end_disk() {
         switch (tasks_.end()) {
@@ -784,6 +799,10 @@ private:
     /// (rule: unknown-is-not-term-zero).
     void on_read(disk_answer a) {
         if (pump_.bad()) return;
+        if constexpr (!shares_log<Policies>)
+            if (!a.bad)
+                a.bad = driver::check_against_log(a.runs, a.read.first, *pump_.raft(),
+                                                  pump_.raft()->state().stored.last);
         if (a.bad) return pump_.fail(std::move(a.bad));
         if (a.read.load) return pump_.on_loaded(*a.read.load, std::move(a.runs));
         if (a.read.watcher != 0)
@@ -811,7 +830,7 @@ private:
                                stall_time()))
             decline_if_unfit();
         space_.reserve(store, snapshots_);
-        if constexpr (log_space<store_type>::knows_room) {
+        if constexpr (space_type::knows_room) {
             if (!waiters_.is_disk_full()) return network_.set_snapshot_bytes_max(0);
             // The size stays fixed during a transfer, which itself uses up the room.
             if (snapshots_.is_receiving()) return;
@@ -832,14 +851,14 @@ private:
     store_lane<store_type> disk_;
     announcer<observer_type> says_;
     machine_lane<Policies> machine_;
-    /// Reads the options of snapshots, before `snapshots_` takes them.
     [[no_unique_address]] type_record_of<Policies> types_;
+    [[no_unique_address]] snapshot_claim_of<Policies> claim_;
     waiters<Policies, network_type> waiters_;
     pump_type pump_;
     admin_calls<Policies, pump_type, network_type> admin_;
     snapshots<Policies, network_type> snapshots_;
     conductor<Policies> conductor_;
-    log_space<store_type> space_;
+    space_type space_;
     core::on_demand<storage_check> check_;
     status_waiters status_waiters_;
     disk_scheduler tasks_;

@@ -8,6 +8,7 @@
 #include <optional>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/driver/directories.hpp>
 #include <quorate/driver/run_record.hpp>
 #include <quorate/driver/store_lane.hpp>
 #include <quorate/driver/type_record.hpp>
@@ -25,18 +26,18 @@
 
 namespace quorate::inline v1::driver {
 
-template <class Files>
-concept simulating_files = requires { requires Files::simulates_processes; };
-
 /// The file of a `run_record`, without the type of its file policy. `read` and `write` block.
 class run_file {
 public:
-    /// The file in the log's directory, or else in that of the snapshots. Nothing without either.
+    /// The file of a node with these options. Nothing if it keeps no records.
     template <class Options>
     static std::optional<run_file> of([[maybe_unused]] Options const& o) {
-        if constexpr (requires { o.store.files; }) return first_of(o.store.files, o);
-        else if constexpr (requires { o.snapshots.files; }) return first_of(o.snapshots.files, o);
-        else return std::nullopt;
+        using files = decltype(driver::record_files(o));
+        if constexpr (log_stores::resolving_files<files>)
+            if (auto const directory = driver::record_directory(o); !directory.empty())
+                return run_file{record_file<files>{driver::record_files(o),
+                                                   files::resolve(directory), "last_run"}};
+        return std::nullopt;
     }
 
     std::string const& path() const { return path_; }
@@ -90,20 +91,6 @@ private:
     static failure write_parts(void* file, parts&& all) {
         auto& to = *static_cast<record_file<Files>*>(file);
         return to.is_used() ? to.write(std::move(all)) : failure{};
-    }
-    template <class Files, class Options>
-    static std::optional<run_file> first_of([[maybe_unused]] Files const& files,
-                                            [[maybe_unused]] Options const& o) {
-        if constexpr (log_stores::resolving_files<Files>) {
-            std::string directory;
-            if constexpr (requires { std::string{o.store.directory}; })
-                directory = std::string{o.store.directory};
-            if constexpr (requires { std::string{o.snapshots.directory}; })
-                if (directory.empty()) directory = std::string{o.snapshots.directory};
-            if (!directory.empty())
-                return run_file{record_file<Files>{files, Files::resolve(directory), "last_run"}};
-        }
-        return std::nullopt;
     }
 
     std::string path_;

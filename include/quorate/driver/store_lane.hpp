@@ -9,11 +9,13 @@
 #include <chrono>
 #include <cstdint>
 #include <exception>
+#include <optional>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/core/effects.hpp>
 #include <quorate/core/on_demand.hpp>
 #include <quorate/driver/entry_batch.hpp>
 #include <quorate/driver/read_queue.hpp>
+#include <quorate/driver/store_checks.hpp>
 #include <quorate/driver/turn_size.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
@@ -21,7 +23,9 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>
+#include <type_traits>
 #include <utility>
+#include <variant>
 
 // Hides macros of other libraries from this header.
 #include <quorate/macros/push.hpp>
@@ -122,6 +126,20 @@ public:
         store_.save_ballot(b);
         staged_.has_ballot = true;
     }
+    /// The store's `load`. If its answer is wrong, this finds nothing, and the next read fails.
+    /// Precondition: `out` is empty.
+    std::uint32_t load(log_index first, std::uint32_t entries_max, std::uint64_t bytes_max,
+                       entry_runs& out) {
+        assert(out.empty());
+        auto const count = store_.load(first, entries_max, bytes_max, out);
+        if constexpr (!log_stores::log_sharer<Store>)
+            if (entries_max < count || !are_consecutive({out.data(), out.size()}, first, count)) {
+                wrong_load_ = first;
+                out.clear();
+                return 0;
+            }
+        return count;
+    }
     void bind_cluster(cluster_id c) {
         store_.bind_cluster(c);
         staged_.binding = true;
@@ -182,6 +200,9 @@ public:
         if (!is_shared_sync()) describe_call();
         if (what_ == disk_call::open) open_wanted_ = false;
         if (what_ == disk_call::sync) begin_sync();
+        if constexpr (!log_stores::log_sharer<Store>)
+            if (what_ == disk_call::read && wrong_load_)
+                call_->bad = other_entries("load", *wrong_load_);
         if (what_ == disk_call::close && !failed) save_commit();
         if (what_ == disk_call::maintain) staged_.maintained = true;
         return true;
@@ -241,7 +262,7 @@ public:
     /// Blocks. Called where the store may block.
     void run() {
         if (is_shared_sync()) describe_call();
-        if (call_->bad && !is_short()) return;  // `submit` or `confirm` has thrown
+        if (call_->bad && !is_short()) return;  // `submit`, `confirm` or `load` has failed
         call_->bad = guarded("the log store", [&]() -> failure {
             switch (call_->what) {
                 case disk_call::open: {
@@ -252,7 +273,8 @@ public:
                 case disk_call::sync: return store_.sync();
                 case disk_call::read: {
                     auto const& r = call_->read;
-                    return store_.read(r.first, r.entries_max, r.bytes_max, call_->runs);
+                    return driver::checked_read(store_, r.first, r.entries_max, r.bytes_max,
+                                                call_->runs);
                 }
                 case disk_call::maintain:
                     if constexpr (log_stores::log_maintainer<Store>) return store_.maintain();
@@ -282,6 +304,16 @@ public:
     /// What `run` gave, if the store is open now; otherwise null. Called where `run` was.
     disk_answer* opened() { return call() == disk_call::open && !call_->bad ? &*call_ : nullptr; }
 
+    /// Closes the store that `run` has opened, so that the call fails. Called where `run` was.
+    /// Precondition: `opened`.
+    [[gnu::cold]] void reject_opening(failure why) {
+        assert(opened());
+        call_->bad = std::move(why);
+        static_cast<void>(guarded("the log store", [&] {
+            store_.close();
+            return failure{};
+        }));
+    }
     /// What the log rests on is lost or lies beyond it, so it begins anew behind this base if the
     /// node can get the rest from the others (rule: lost-log-has-no-vote). Called where `run` was.
     /// Precondition: `opened`.
@@ -465,6 +497,10 @@ private:
     core::on_demand<disk_answer> call_;  ///< the one in flight, if any
     shortage_pause pause_;               ///< before that one is made again
     core::on_demand<open_request> opening_;
+    /// The first entry of a `load` whose answer was wrong.
+    [[no_unique_address]] std::conditional_t<log_stores::log_sharer<Store>, std::monostate,
+                                             std::optional<log_index>>
+        wrong_load_;
     bool open_wanted_ = false;
     bool closing_ = false;
     bool closed_ = false;

@@ -29,6 +29,16 @@ struct file_policy<Store> {
 template <class Store>
 using file_policy_of = typename file_policy<Store>::type;
 
+/// The file policy of the first of these stores' options that has one, or else the system's.
+template <class First, class... Others>
+auto first_file_policy([[maybe_unused]] First const& first,
+                       [[maybe_unused]] Others const&... others) {
+    if constexpr (requires { requires log_stores::files<decltype(first.files)>; })
+        return first.files;
+    else if constexpr (sizeof...(Others) != 0) return option_checks::first_file_policy(others...);
+    else return log_stores::system_files{};
+}
+
 template <class Store>
 concept has_own_file_policy = !std::is_void_v<file_policy_of<Store>> &&
                               !std::same_as<file_policy_of<Store>, log_stores::system_files>;

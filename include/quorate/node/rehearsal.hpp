@@ -16,6 +16,7 @@
 #include <quorate/driver/machine/witness_turn.hpp>
 #include <quorate/driver/rules_of.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/store_checks.hpp>
 #include <quorate/driver/stored_rules.hpp>
 #include <quorate/driver/type_record.hpp>
 #include <quorate/entry.hpp>
@@ -162,7 +163,7 @@ failure replay(Store& store, recovered_log const& log, driver::hosted_machine& m
     failure bad;
     while (!bad && t.applied < log.last) {
         entry_runs runs;
-        bad = store.read(next(t.applied), 1024, 1U << 20U, runs);
+        bad = driver::checked_read(store, next(t.applied), 1024, 1U << 20U, runs);
         if (!bad && runs.empty())
             bad = {errc::store_corrupt,
                    "the log ends before its last recorded entry; copy the directory again while "

@@ -37,7 +37,7 @@ namespace quorate::inline v1::snapshot_stores {
 ///
 /// The store has a directory of its own, such as `snapshots` in that of the log. There it removes
 /// what it left unfinished, and touches nothing that it did not name. It takes no lock: the log's
-/// lock guards both.
+/// lock guards both, or else the node locks the directory.
 template <class Files>
 class files {
     static_assert(log_stores::check_files<Files>());

@@ -80,6 +80,12 @@ struct least_store {
     void close() {}
 };
 
+/// The log above is not declared volatile, so its snapshots must not be either.
+struct least_snapshots : quorate::snapshot_stores::memory {
+    using memory::memory;
+    static constexpr bool is_volatile = false;
+};
+
 struct least_transport {
     struct options {};
     template <class Executor, class Receiver>
@@ -119,7 +125,7 @@ struct least_policies {
     using quorum = least_quorum;
     using terms = quorate::sequential_terms;
     using log_store = least_store;
-    using snapshot_store = quorate::snapshot_stores::memory;
+    using snapshot_store = least_snapshots;
     using transport = least_transport;
     using clock = least_clock;
     struct entropy {

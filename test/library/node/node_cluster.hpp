@@ -63,6 +63,10 @@ struct test_disk {
     std::optional<quorate::disk_space> space;
     int measurements = 0;
     std::uint64_t log_limit = ~std::uint64_t{0};
+    // These may falsify the store's answers.
+    std::function<void(quorate::recovered_log&)> after_open;
+    std::function<void(quorate::entry_runs&)> after_load;
+    std::function<void(quorate::entry_runs&)> after_read;
 };
 
 /// A store on such a disk, with blocking calls as a real one has.
@@ -99,16 +103,21 @@ struct test_store {
     void end_sync() { disk->kept.end_sync(); }
     std::uint32_t load(quorate::log_index i, std::uint32_t n, std::uint64_t bytes,
                        quorate::entry_runs& out) {
-        return disk->forgets_memory ? 0 : disk->kept.load(i, n, bytes, out);
+        auto const count = disk->forgets_memory ? 0 : disk->kept.load(i, n, bytes, out);
+        if (disk->after_load && count != 0) disk->after_load(out);
+        return count;
     }
     quorate::failure read(quorate::log_index i, std::uint32_t n, std::uint64_t bytes,
                           quorate::entry_runs& out) {
-        return disk->kept.read(i, n, bytes, out);
+        auto bad = disk->kept.read(i, n, bytes, out);
+        if (disk->after_read) disk->after_read(out);
+        return bad;
     }
     void release(quorate::log_index i) { disk->released = i; }
     std::pair<quorate::recovered_log, quorate::failure> open(quorate::open_request const& r) {
         auto found = disk->kept.open(r);
         found.first.bytes = disk->bytes_used;
+        if (disk->after_open) disk->after_open(found.first);
         return found;
     }
     std::optional<quorate::disk_space> free_space() {

@@ -203,48 +203,35 @@ BOOST_AUTO_TEST_CASE(a_shared_store_receives_a_snapshot_or_its_node_stops) {
 
 // ---- snapshots that a restart loses (rule: durable-logs-need-durable-snapshots)
 
-BOOST_AUTO_TEST_CASE(a_durable_log_is_kept_while_snapshots_are_volatile) {
-    vault_cluster<checked_copy> c{1};
-    c.disk(1).snapshots.claims_volatile = true;
-    c.adjust = [](auto& o) { o.snapshot_log_bytes = 200; };
-    c.launch_all();
-    for (int i = 0; i != 30; ++i) c.write(1);
-    c.take_snapshots();
-    BOOST_TEST(c.was_told("node_options::snapshots.directory"));
-    c.halt(1);
-    c.disk(1).snapshots = {};
-    c.launch(1);
-    BOOST_TEST(c.write(1) == 31);
-}
-
-BOOST_AUTO_TEST_CASE(no_volatile_snapshot_replaces_a_durable_log) {
-    vault_cluster<checked_copy> c;
-    c.disk(3).snapshots.claims_volatile = true;
-    c.launch_all();
-    BOOST_REQUIRE(c.has_caught_up(3));
-    c.leave_out(3, 1);
-    c.launch(3);
-    c.pass(20s);
-    BOOST_TEST(!c[3].status().base);
-    BOOST_TEST((c[3].status().state == quorate::run_state::running));
-
-    c.disk(3).snapshots.claims_volatile = false;
-    c.launch(3);
-    BOOST_TEST(c.has_caught_up(3));
-}
-
-BOOST_AUTO_TEST_CASE(no_cluster_begins_with_a_volatile_snapshot) {
+BOOST_AUTO_TEST_CASE(a_durable_log_with_volatile_snapshots_is_refused_before_it_is_opened) {
     vault_cluster<checked> c{1};
     c.disk(1).snapshots.claims_volatile = true;
     c.vaults[1].total = 40;
     c.launch_all();
-    c.pass(20s);
-    BOOST_TEST(!c[1].status().last_index);
-    BOOST_TEST((c[1].status().state == quorate::run_state::waiting));
+    BOOST_TEST(c.stops_with(1, "snapshots.directory: the log is durable"));
+    BOOST_TEST((c[1].status().failure.code == errc::option_invalid));
+    BOOST_TEST(!c.disk(1).kept.contents().identity.node);
+    BOOST_TEST(std::filesystem::is_empty(c.directory(1)));
 
     c.disk(1).snapshots.claims_volatile = false;
     c.launch(1);
     BOOST_TEST(c.write(1) == 41);
+}
+
+// Release 0.4 let a snapshot in memory replace the log of a machine that has a database.
+BOOST_AUTO_TEST_CASE(a_database_goes_on_without_the_snapshots_that_it_had_in_memory) {
+    vault_cluster<database> c{1};
+    c.launch_all();
+    for (int i = 0; i != 2; ++i) {
+        c.write(20);
+        c.take_snapshots();
+    }
+    BOOST_REQUIRE(c[1].status().base);
+    c.halt(1);
+    c.disk(1).snapshots = {};
+    c.launch(1);
+    BOOST_TEST(c.write(1) == 41);
+    BOOST_TEST(c.until([&] { return !c.disk(1).snapshots.list().empty(); }));
 }
 
 // ---- starts and stops

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <quorate.hpp>
+#include <quorate/backups/restore.hpp>
 #include <quorate/driver/engine.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/node/rehearsal.hpp>
@@ -314,6 +315,77 @@ BOOST_AUTO_TEST_CASE(a_plain_log_beside_encrypted_snapshots_is_declared) {
     BOOST_TEST(quorate::validate(o).text == "");
     BOOST_TEST(quorate::rehearse<watched_diary>(o).second.text == "");
     BOOST_TEST(watched_diary::newest == writes());
+}
+
+// ---- a log store without a directory (rule: durable-logs-need-durable-snapshots)
+
+namespace {
+
+using own_log_program = program<diary, own_log_policies>;
+
+auto snapshots_in(std::string const& root) {
+    return [root](auto& o) { o.snapshots.directory = root + "/s" + std::to_string(o.id.value); };
+}
+
+}  // namespace
+
+BOOST_AUTO_TEST_CASE(snapshots_in_memory_get_a_directory) {
+    recorded const d{"own_log"};
+    auto const before = contents_of(d.path());
+    check_refusal(own_log_program{d.path()}, "snapshots.directory: the log is durable");
+    BOOST_TEST((contents_of(d.path()) == before));
+
+    auto all = writes();
+    {
+        own_log_program p{d.path(), {}, snapshots_in(d.path())};
+        BOOST_REQUIRE_EQUAL(p.open(), "");
+        BOOST_TEST(p.read(all_lines) == all);
+        for (char const* const line : {"fourth", "fifth"}) {
+            p.write(all.emplace_back(line));
+            p.take_snapshots();
+        }
+        p.stop();
+    }
+    BOOST_TEST(fs::exists(d.path() + "/s1/command_types"));
+    BOOST_TEST(lines_of(own_log_program{d.path(), {}, snapshots_in(d.path())}) == all);
+    fs::remove_all(d.path() + "/s1");
+    check_refusal(own_log_program{d.path(), {}, snapshots_in(d.path())}, "the log is compacted");
+}
+
+BOOST_AUTO_TEST_CASE(a_restore_needs_that_directory_and_a_new_log) {
+    recorded const d{"own_log"};
+    {
+        own_log_program p{d.path(), {}, snapshots_in(d.path())};
+        BOOST_REQUIRE_EQUAL(p.open(), "");
+        p.take_snapshots();
+        p.stop();
+    }
+    std::string backup;
+    for (auto const& file : fs::directory_iterator{d.path() + "/s1"})
+        if (quorate::snapshot_stores::parse_file_name(file.path().filename().string()))
+            backup = file.path().string();
+
+    wal_test::temporary_directory const target;
+    quorate::node_options<own_log_policies> o;
+    o.id = {1};
+    o.store = {target.path() + "/1", 8192};
+    auto const restore = [&] {
+        quorate::work_progress progress;
+        return quorate::backups::restore<diary>(backup, o, quorate::majority::of(1), "node-1",
+                                                progress)
+            .second.text;
+    };
+    BOOST_TEST(restore().starts_with("restore: snapshots.directory: the log is durable"));
+    BOOST_TEST(fs::is_empty(target.path()));
+    snapshots_in(target.path())(o);
+    BOOST_TEST(restore() == "");
+    BOOST_TEST(fs::exists(o.snapshots.directory + "/restored_from"));
+    BOOST_TEST(lines_of(own_log_program{target.path(), {}, snapshots_in(target.path()), 1}) ==
+               writes());
+
+    o.snapshots.directory = target.path() + "/other";
+    BOOST_TEST(restore().starts_with("restore: the log store is not empty"));
+    BOOST_TEST(!fs::exists(o.snapshots.directory));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -12,6 +12,7 @@
 #include <functional>
 #include <optional>
 #include <quorate.hpp>
+#include <quorate/log_stores/wal.hpp>
 #include <quorate/transports/in_process.hpp>
 #include <span>
 #include <stdexcept>
@@ -90,19 +91,63 @@ struct keyed_policies : quorate::default_policies {
     using transport = quorate::transports::in_process;
 };
 
+/// A durable log store whose options have no `directory`, and that does not measure its disk.
+class own_log {
+public:
+    static constexpr bool blocking = true;
+    struct options {
+        std::string path;
+        std::uint64_t segment_bytes = 0;
+    };
+    explicit own_log(options const& o)
+        : log_{{.directory = o.path, .segment_bytes = o.segment_bytes, .files = {}}} {}
+
+    auto open(quorate::open_request const& request) { return log_.open(request); }
+    void close() { log_.close(); }
+    void save_ballot(quorate::ballot b) { log_.save_ballot(b); }
+    void save_joined(quorate::log_index i) { log_.save_joined(i); }
+    void bind_cluster(quorate::cluster_id c) { log_.bind_cluster(c); }
+    void append(quorate::entry_run run) { log_.append(std::move(run)); }
+    void truncate_after(quorate::log_index i) { log_.truncate_after(i); }
+    void compact_to(quorate::log_base base) { log_.compact_to(std::move(base)); }
+    void reset_to(quorate::log_base base) { log_.reset_to(std::move(base)); }
+    bool staged() const { return log_.staged(); }
+    void begin_sync() { log_.begin_sync(); }
+    quorate::failure sync() { return log_.sync(); }
+    void end_sync() { log_.end_sync(); }
+    auto load(quorate::log_index i, std::uint32_t n, std::uint64_t bytes,
+              quorate::entry_runs& out) {
+        return log_.load(i, n, bytes, out);
+    }
+    auto read(quorate::log_index i, std::uint32_t n, std::uint64_t bytes,
+              quorate::entry_runs& out) {
+        return log_.read(i, n, bytes, out);
+    }
+    void release(quorate::log_index i) { log_.release(i); }
+
+private:
+    quorate::log_stores::wal<quorate::log_stores::system_files> log_;
+};
+struct own_log_policies : quorate::default_policies {
+    using log_store = own_log;
+    using transport = quorate::transports::in_process;
+};
+
 /// One node with the default policies, or else three, in numbered folders of a directory.
 template <class Machine, class Policies = quorate::default_policies>
 class program {
     static constexpr bool is_alone = std::is_same_v<Policies, quorate::default_policies>;
+    static constexpr std::uint64_t usual_size = is_alone ? 1 : 3;
     using error_code = quorate::error_code;
 
 public:
     using options = quorate::node_options<Policies>;
     using adjustment = std::function<void(options&)>;
 
-    explicit program(std::string const& directory) { add_nodes(directory, {}); }
-    program(std::string const& directory, Machine const& machine, adjustment const& adjust = {}) {
-        add_nodes(directory, adjust, machine);
+    explicit program(std::string const& directory) { add_nodes(directory, {}, usual_size); }
+    program(std::string const& directory, Machine const& machine, adjustment const& adjust = {},
+            std::uint64_t size = usual_size) {
+        add_nodes(directory, adjust, size, machine);
     }
     program(program const&) = delete;
     program& operator=(program const&) = delete;
@@ -150,12 +195,15 @@ public:
     }
 
 private:
-    void add_nodes(std::string const& directory, adjustment const& adjust, auto const&... machine) {
+    void add_nodes(std::string const& directory, adjustment const& adjust, std::uint64_t size,
+                   auto const&... machine) {
         using namespace std::chrono_literals;
-        for (std::uint64_t id = 1; id <= (is_alone ? 1 : 3); ++id) {
+        for (std::uint64_t id = 1; id <= size; ++id) {
             options o;
             o.id = {id};
-            o.store.directory = directory + "/" + std::to_string(id);
+            auto const own = directory + "/" + std::to_string(id);
+            if constexpr (std::is_same_v<Policies, own_log_policies>) o.store.path = own;
+            else o.store.directory = own;
             o.store.segment_bytes = 8192;
             o.core.heartbeat_interval = 20ms;
             o.core.election_timeout = 300ms;

@@ -128,6 +128,7 @@ void record_file_policies() {
 int main() try {
     record_machines();
     record_file_policies();
+    record(program<diary, own_log_policies>{"own_log"}, 2, quorate::majority::of(1, 2, 3));
 } catch (std::exception const& e) {
     std::cerr << e.what() << std::endl;
     return 1;

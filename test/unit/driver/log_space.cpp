@@ -94,7 +94,8 @@ struct measured_node {
         store.available = available;
         now += 1s;
         BOOST_REQUIRE(space.begin_measuring(now, 0, *this));
-        space.measure(store);
+        std::monostate no_records;
+        space.measure(store, no_records);
         space.end_measuring(announcer, *this, *this);
     }
 };
@@ -110,6 +111,16 @@ BOOST_FIXTURE_TEST_CASE(a_full_disk_is_reported_and_compacted, measured_node) {
     BOOST_TEST(announcer.board().now().disk.available_bytes == 30 * mib);
     BOOST_TEST(announcer.board().now().text.starts_with("the disk has 30 MiB free"));
     BOOST_TEST((space.deadline(now) == now + 1s));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_store_that_cannot_measure_uses_the_disk_of_the_records, measured_node) {
+    bounded_store plain;
+    measuring_store records{30 * mib};
+    driver::log_space<bounded_store, measuring_store> by_records{40 * mib};
+    BOOST_REQUIRE(by_records.begin_measuring(now, 0, *this));
+    by_records.measure(plain, records);
+    by_records.end_measuring(announcer, *this, *this);
+    BOOST_TEST((level == disk_level::full));
 }
 
 BOOST_FIXTURE_TEST_CASE(the_log_is_only_trimmed_if_no_snapshot_fits, measured_node) {

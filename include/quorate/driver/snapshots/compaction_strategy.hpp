@@ -10,7 +10,6 @@
 #include <quorate/driver/hosting_traits.hpp>
 #include <quorate/driver/snapshots/compaction_facts.hpp>
 #include <quorate/driver/snapshots/database_compaction.hpp>
-#include <quorate/driver/snapshots/log_retention.hpp>
 #include <quorate/driver/snapshots/regular_compaction.hpp>
 #include <quorate/driver/snapshots/snapshot_schedule.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
@@ -40,38 +39,30 @@ class compaction_strategy {
 
 public:
     /// `log_bytes`: see node_options::snapshot_log_bytes.
-    compaction_strategy(std::uint64_t log_bytes, log_retention retention)
-        : schedule_{log_bytes}, regular_{retention} {}
+    explicit compaction_strategy(std::uint64_t log_bytes) : schedule_{log_bytes} {}
     /// No log is long enough to make a snapshot of a database due.
     explicit compaction_strategy(database_compaction::settings const& database)
         : schedule_{std::uint64_t{1} << 60U} {
         database_.get_or_make(database);
     }
-    /// The strategy for a node with these options, this state machine and this snapshot store.
+    /// The strategy for a node with these options and this state machine.
     template <class Policies, class Machine>
     [[gnu::cold]] static compaction_strategy choose(node_options<Policies> const& options,
-                                                    Machine& machine,
-                                                    snapshot_shelf<Policies>& shelf) {
+                                                    Machine& machine) {
         auto const& traits = machine.traits();
         auto const log_bytes = options.snapshot_log_bytes;
         if ((is_hosted<Policies> || options.snapshots_on_demand) && machine.syncs())
             return compaction_strategy{
                 database_compaction::settings{log_bytes, options.core.election_timeout,
                                               is_hosted<Policies>, traits.linking != nullptr}};
-        log_retention retention;
-        if constexpr (!is_hosted<Policies>)
-            retention = shelf.use([&](auto const& store) {
-                return log_retention::of<typename Policies::log_store>(store, traits.is_durable);
-            });
         // The entries of a witness are small, and its snapshots are empty.
-        return {options.witness ? log_bytes / 32 + 1 : log_bytes, retention};
+        return compaction_strategy{options.witness ? log_bytes / 32 + 1 : log_bytes};
     }
 
     snapshot_schedule& schedule() { return schedule_; }
     snapshot_schedule const& schedule() const { return schedule_; }
     /// For the steps that only one strategy has. With a database, `regular()` is inactive.
     regular_compaction& regular() { return regular_; }
-    regular_compaction const& regular() const { return regular_; }
     /// Null unless a database replaces regular snapshots.
     database_compaction* database() const { return database_ ? &*database_ : nullptr; }
     bool has_regular_snapshots() const { return !database_; }

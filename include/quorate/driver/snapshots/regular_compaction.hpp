@@ -9,7 +9,6 @@
 #include <quorate/driver/calls/compaction_need.hpp>
 #include <quorate/driver/snapshots/compaction_facts.hpp>
 #include <quorate/driver/snapshots/early_compaction.hpp>
-#include <quorate/driver/snapshots/log_retention.hpp>
 #include <quorate/driver/snapshots/snapshot_schedule.hpp>
 #include <quorate/driver/snapshots/snapshot_shelf.hpp>
 #include <quorate/space.hpp>
@@ -25,24 +24,16 @@ namespace quorate::inline v1::driver {
 /// second newest. `compaction_strategy` documents the functions that all strategies have. Pure.
 class regular_compaction {
 public:
-    explicit regular_compaction(log_retention retention = {}) : retention_{retention} {}
-
-    log_retention& retention() { return retention_; }
-    log_retention const& retention() const { return retention_; }
-
     static void start(snapshot_schedule& schedule, log_index base, bool has_found_damage) {
         // A member that needs the compacted entries gets a snapshot, so there must be one.
         if (base && !schedule.newest().at.index) schedule.hurry();
         if (has_found_damage) schedule.ask();
     }
-    void ask(compaction_need need) {
-        if (!retention_.keeps_log()) early_.ask(need);
-    }
-    void set_log_limit(snapshot_schedule& schedule, log_quota log) const {
-        if (!retention_.keeps_log()) schedule.bound_log(log.limit);
+    void ask(compaction_need need) { early_.ask(need); }
+    static void set_log_limit(snapshot_schedule& schedule, log_quota log) {
+        schedule.bound_log(log.limit);
     }
     bool on_log_nearly_full(snapshot_schedule& schedule, log_quota log, log_progress const& at) {
-        if (retention_.keeps_log()) return false;
         // While the machine lags, each snapshot would delay it and free next to nothing.
         early_.ask(at.applied < at.stable ? compaction_need::trim : compaction_need::forced);
         // A member that receives a snapshot slowly must not stop the writes.
@@ -50,9 +41,9 @@ public:
                                     at.base < compaction_index(schedule, at.applied));
     }
     /// A durable machine may lag behind the snapshots at a start, and then still needs the log.
-    log_index compaction_index(snapshot_schedule const& schedule, log_index applied) const {
+    static log_index compaction_index(snapshot_schedule const& schedule, log_index applied) {
         auto const index = schedule.cut_to();
-        return !retention_.keeps_log() && index <= applied ? index : log_index{};
+        return index <= applied ? index : log_index{};
     }
     static bool relies_on(snapshot_schedule const&, snapshot_id const&) { return true; }
     static snapshot_id predecessor(snapshot_schedule const& schedule) { return schedule.newest(); }
@@ -126,7 +117,6 @@ public:
 
 private:
     early_compaction early_;
-    log_retention retention_;
     /// The host is short of space, so the last snapshot is deleted as soon as the new one has been
     /// verified. Otherwise a backup of all groups could double the used space.
     bool is_replacing_ = false;

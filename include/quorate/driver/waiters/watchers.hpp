@@ -114,7 +114,7 @@ public:
             while (w.number != reading_ && w.after.at < applied) {
                 auto const first = next(w.after.at);
                 entry_runs runs;
-                if (disk.store().load(first, entries_max, bytes_max, runs) != 0) {
+                if (disk.load(first, entries_max, bytes_max, runs) != 0) {
                     if (give(w, raft, own, applied, runs, last_fired)) return true;
                     if (w.after.at < first) break;  // it has not skipped anything
                     continue;

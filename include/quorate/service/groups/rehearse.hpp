@@ -122,7 +122,8 @@ private:
                 before = before_->groups.at(group.value);
             rehearser<group_policies> steps{o,       image.log, contents, log.snapshots_of(image),
                                             machine, own};
-            auto types = driver::type_record_in(of_thread, of_thread.store.files, machine.traits());
+            auto types = driver::type_record_in(of_thread.directory, of_thread.store.files,
+                                                machine.traits());
             if (auto f = steps.run(std::move(types), log.store(), before, now_.groups[group.value]))
                 return f;
         }

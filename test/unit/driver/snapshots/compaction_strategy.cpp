@@ -12,7 +12,7 @@ using namespace std::chrono_literals;
 namespace {
 
 struct both_strategies {
-    driver::compaction_strategy regular{100, {}};
+    driver::compaction_strategy regular{100};
     driver::compaction_strategy database{{.log_bytes = 100, .election_timeout = 1s}};
     snapshot_id older{{{1}, {10}}, {}};
     snapshot_id newest{{{1}, {20}}, {}};

@@ -29,26 +29,12 @@ struct two_snapshots {
         .now = instant{1s}, .base = {10}, .stable = {30}, .applied = {30}, .applied_bytes = 100};
 };
 
-struct durable_log {};
-struct volatile_snapshots {
-    static constexpr bool is_volatile = true;
-};
-
 }  // namespace
 
 BOOST_FIXTURE_TEST_CASE(the_log_stays_until_the_machine_has_reached_the_older_snapshot,
                         two_snapshots) {
-    BOOST_TEST(regular.compaction_index(schedule, {10}).value == 10U);
-    BOOST_TEST(regular.compaction_index(schedule, {9}).value == 0U);
-}
-
-BOOST_FIXTURE_TEST_CASE(a_log_is_kept_if_a_restart_would_lose_the_snapshots, two_snapshots) {
-    regular = driver::regular_compaction{
-        driver::log_retention::of<durable_log>(volatile_snapshots{}, false)};
-    regular.ask(compaction_need::forced);
-    BOOST_TEST(!regular.on_log_nearly_full(schedule, {100, 100}, at));
-    BOOST_TEST(!regular.has_early_step());
-    BOOST_TEST(regular.compaction_index(schedule, {30}).value == 0U);
+    BOOST_TEST(driver::regular_compaction::compaction_index(schedule, {10}).value == 10U);
+    BOOST_TEST(driver::regular_compaction::compaction_index(schedule, {9}).value == 0U);
 }
 
 BOOST_FIXTURE_TEST_CASE(a_full_log_does_not_wait_for_a_receiver, two_snapshots) {
