@@ -431,7 +431,7 @@ failure check_layout(node_options<Policies> const& o) {
     using snapshots = typename Policies::snapshot_store;
     auto const completed = driver::completed(o);
     if constexpr (driver::may_be_volatile<snapshots>)
-        if (auto f = driver::check_durability<log>(snapshots{completed.snapshots}))
+        if (auto f = driver::check_durability<log>(o.store, snapshots{completed.snapshots}))
             return {f.code, "restore: " + f.text};
     if (driver::directory_in(completed.snapshots).empty())
         return {errc::option_invalid,

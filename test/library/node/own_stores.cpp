@@ -213,6 +213,11 @@ BOOST_AUTO_TEST_CASE(a_durable_log_with_volatile_snapshots_is_refused_before_it_
     BOOST_TEST(!c.disk(1).kept.contents().identity.node);
     BOOST_TEST(std::filesystem::is_empty(c.directory(1)));
 
+    c.adjust = [](auto& o) { o.store.directory.clear(); };
+    c.launch(1);
+    BOOST_TEST(c.stops_with(1, "set options.store.directory"));
+
+    c.adjust = {};
     c.disk(1).snapshots.claims_volatile = false;
     c.launch(1);
     BOOST_TEST(c.write(1) == 41);
