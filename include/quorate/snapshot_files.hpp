@@ -28,8 +28,8 @@ namespace quorate::inline v1 {
 ///
 /// - `save_files(path) const` creates the folder `path` with the current state, in regular files
 ///   and subfolders. Commands wait for it, so it should make hard links. The files must not change
-///   afterwards, or the save fails; the node reads them while commands are applied, and then
-///   deletes them.
+///   afterwards: the node reads them while commands are applied, and then deletes them. The save
+///   fails if a size or time of modification changes, which may miss writes through a mapping.
 /// - `load_files(path)` replaces the state with a folder that is complete, verified and synced. It
 ///   may rename the folder or its files, and the node deletes the rest. After a crash in it, the
 ///   program must be able to start with any state; the node then loads again. With a second
@@ -42,6 +42,16 @@ namespace quorate::inline v1 {
 ///   file's name without its folder, and returns true if the store never writes to or truncates
 ///   that file, even after `load_files`. Snapshots then share the file through a hard link, and a
 ///   save does not read it again.
+///
+/// With shared files, a receiver writes each file once, and a save reads little more than the files
+/// that were added or removed since the previous snapshot. With `snapshots_on_demand`, it reads all
+/// files. Checksums are verified in each transfer, backup and load, and for the newest snapshot in
+/// the background. Only your store can notice damage of a file that no snapshot holds. Backups are
+/// always complete, but a `.snp` file alone is not.
+///
+/// Files are still copied in a restore, if they are smaller than a chunk (256 KiB), if the log is
+/// on another file system, with a custom file policy or snapshot store, and on Windows. A save
+/// whose copies do not fit fails with `store_full` before it fills the disk.
 ///
 /// Only names and contents are kept, no permissions or times. The folder of a durable machine may
 /// contain its position. States are compared only if the machine has `state_digest`.

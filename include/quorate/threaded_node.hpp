@@ -3,6 +3,10 @@
 #ifndef QUORATE_THREADED_NODE_HPP
 #define QUORATE_THREADED_NODE_HPP
 
+#include <boost/asio/use_future.hpp>
+#include <boost/system/errc.hpp>
+#include <boost/system/system_error.hpp>
+#include <boost/throw_exception.hpp>
 #include <future>
 #include <quorate/fwd.hpp>
 #include <quorate/node.hpp>
@@ -10,6 +14,7 @@
 #include <quorate/node/until.hpp>
 #include <quorate/service/process/context_thread.hpp>
 #include <utility>
+#include <vector>
 
 namespace quorate::inline v1 {
 
@@ -20,6 +25,11 @@ namespace quorate::inline v1 {
 /// It has all functions of `node`, and any thread may call them. A handler runs on its associated
 /// executor, so a coroutine resumes on the executor that it was spawned on. A handler without one
 /// runs on the node's thread, where it must neither block nor throw.
+///
+/// `start`, `propose` and `read` block the calling thread, and throw boost::system::system_error
+/// with the error of the asynchronous call. On the node's own thread they would never return, so
+/// they do nothing there, and throw `resource_deadlock_would_occur`. Do not call them on the
+/// executors `disk` and `machine` either; that is not detected.
 ///
 /// The destructor stops the node as `async_stop` does, and waits until the log is closed. If it is
 /// called on the node's thread, it returns at once, and the node stops in the background without a
@@ -59,6 +69,34 @@ public:
                              [end = std::move(end)](auto const&...) mutable { end.set_value(); });
         });
         stopped.wait();
+    }
+
+    /// Calls `async_start`, and returns once the node listens. It does not wait for other members.
+    start_report start(std::vector<first_member> members) {
+        return this->async_start(std::move(members), future_token()).get();
+    }
+    /// Calls `async_propose`, and returns the result of `apply`. Before you retry after an
+    /// exception, check `outcome_of` its code: the command may still take effect.
+    template <class Command = typename Machine::command>
+    auto propose(Command&& c) {
+        return this->async_propose(std::forward<Command>(c), future_token()).get();
+    }
+    /// Calls `async_read`, and returns the result of the query, which has seen every write that was
+    /// acknowledged before this call. The query may refer to the caller's local variables.
+    template <class Query>
+    auto read(Query query) {
+        return this->async_read(std::move(query), future_token()).get();
+    }
+
+private:
+    /// Refuses before the call starts, so that the command of a refused write is never executed.
+    boost::asio::use_future_t<> future_token() const {
+        if (thread_executor().running_in_this_thread())
+            boost::throw_exception(boost::system::system_error{
+                make_error_code(boost::system::errc::resource_deadlock_would_occur),
+                "threaded_node: start, propose and read cannot wait on the node's own thread; call "
+                "async_start, async_propose or async_read there"});
+        return {};
     }
 };
 

@@ -41,7 +41,7 @@ WITH_HEADERS = files_matching("test/bench/", "test/support/simulated_engine.cpp"
 # So are these, each in a namespace of its own. Add a source here if its global names conflict.
 IN_NAMESPACE = files_matching(
     "example/outbox/", "example/shards/", "example/stock/stock.cpp", "example/stock/stock2.cpp",
-    "example/member_file/",
+    "example/member_file/", "example/scores/",
     "example/threads/", "test/compile/embedding/node.cpp", "test/fuzz/", "test/library/net/",
     "test/servers/groups/client.cpp", "test/servers/groups/sample.cpp",
     "test/servers/groups/separate_server.cpp", "example/raw_cluster/", "example/tutorial/")

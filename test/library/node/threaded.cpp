@@ -1,8 +1,10 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <array>
 #include <atomic>
 #include <boost/asio/bind_executor.hpp>
 #include <boost/asio/deferred.hpp>
+#include <boost/asio/packaged_task.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <boost/asio/use_future.hpp>
@@ -31,6 +33,14 @@ template <class T>
 T result_of(std::future<T> future) {
     BOOST_REQUIRE(future.wait_for(std::chrono::seconds{60}) == std::future_status::ready);
     return future.get();
+}
+
+template <class Call>
+error_code error_of(Call const& call) try {
+    call();
+    return {};
+} catch (boost::system::system_error const& e) {
+    return e.code();
 }
 
 void start(threaded& node) {
@@ -94,6 +104,48 @@ BOOST_FIXTURE_TEST_CASE(handlers_run_on_their_executor_or_else_on_the_nodes_thre
     }
     application.join();
     BOOST_TEST(in_pool == writes);
+}
+
+BOOST_FIXTURE_TEST_CASE(blocking_calls_return_their_results_on_any_thread, fixture) {
+    constexpr int writes = 200;
+    threaded node{options};
+    BOOST_CHECK(node.start({{{1}, "127.0.0.1:0"}}).kind != quorate::start_kind::opened);
+    std::atomic<std::int64_t> sum_of_results{0};
+    std::atomic<int> stale_reads{0};
+    asio::thread_pool workers{4};
+    for (int i = 0; i < writes; ++i)
+        asio::post(workers, [&] {
+            auto const written = node.propose(1);
+            sum_of_results += written;
+            if (node.read([&](counter const& c) { return c.value < written; })) ++stale_reads;
+        });
+    workers.join();
+    BOOST_TEST(sum_of_results == writes * (writes + 1) / 2);
+    BOOST_TEST(stale_reads == 0);
+}
+
+BOOST_FIXTURE_TEST_CASE(blocking_calls_throw_the_error_of_the_operation, fixture) {
+    using quorate::errc;
+    threaded node{options};
+    BOOST_TEST((error_of([&] { node.propose(1); }) == errc::not_running));
+    BOOST_TEST((error_of([&] { node.read([](counter const&) {}); }) == errc::not_running));
+    start(node);
+    BOOST_TEST((error_of([&] { node.start({{{1}, "127.0.0.1:0"}}); }) == errc::already_running));
+}
+
+BOOST_FIXTURE_TEST_CASE(a_blocking_call_on_the_nodes_thread_is_refused_and_does_nothing, fixture) {
+    threaded node{options};
+    start(node);
+    auto const errors = [&] {
+        return std::array{error_of([&] { node.start({{{1}, "127.0.0.1:0"}}); }),
+                          error_of([&] { node.propose(1); }),
+                          error_of([&] { node.read([](counter const&) {}); })};
+    };
+    for (auto const& ec : result_of(asio::post(node.get_executor(), std::packaged_task{errors}))) {
+        BOOST_TEST((ec == boost::system::errc::resource_deadlock_would_occur));
+        BOOST_CHECK(quorate::outcome_of(ec) == quorate::outcome::rejected);
+    }
+    BOOST_TEST(node.propose(0) == 0);
 }
 
 BOOST_FIXTURE_TEST_CASE(the_destructor_completes_all_calls_and_closes_the_log, fixture) {
