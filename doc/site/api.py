@@ -81,8 +81,8 @@ def kind_of(declaration: headers.Declaration) -> Kind:
 def name(declaration: headers.Declaration) -> str:
     """Empty for a specialization."""
     code = without_template(declaration.code)
-    if special := re.match(r"[^(={]*?(\boperator\b(?:\(\)|[^(]+)|~\w+|(?<=\(\*)\w+)", code):
-        return special[1]
+    if special := re.match(r"[^(={]*?(?:(\boperator\b(?:\(\)|[^(]+)|~\w+)|\(\*(\w+))", code):
+        return special[1] or special[2]
     return name_of(code_of(code) + ";")
 
 

@@ -140,7 +140,9 @@ def read_scope(text, at, space="", is_hidden=False):
         end, body, next_at = read_declaration(text, at)
         first = text.rfind("\n", 0, at) + 1
         code = textwrap.dedent(text[first:end]).strip()
-        code = re.sub(r"(?m)\b(inline|friend) (?=\S)|^\s*//.*\n", "", code)
+        code = re.sub(r"\b(inline|friend) (?=\S)", "", code)
+        if not re.search(r"(?m)^concept ", code):  # a concept's comments are part of its contract
+            code = re.sub(r"(?m)^\s*//.*\n", "", code)
         is_ahead = not body and RECORD.match(code)  # of its definition
         if not (is_hidden or is_ahead) and is_worth_it(code, "\n".join(comment)):
             found.append(Declaration(space, "\n".join(comment), code))

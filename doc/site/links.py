@@ -9,12 +9,13 @@ import re
 from collections.abc import Iterator
 
 import api
-from repository import ROOT
+from repository import ROOT, blank
 
 # The headers whose pages are in the repository, besides those of the topic "Quorum systems".
 CENTRAL = [f"quorate/{name}.hpp" for name in (
     "node", "node/options", "options", "node/policies", "state_machine", "raw_node", "client",
-    "quorum_system", "log_stores/wal_options", "transports/tcp_options")]
+    "quorum_system", "log_stores/wal_options", "transports/tcp_options", "threaded_node",
+    "snapshot_files", "log_store", "snapshot_store", "transport", "clock")]
 NAME = r"(?<![\w:.])[A-Za-z_]\w*(?:::\w+)*"
 PIECE = re.compile(r"(?m)(?P<block>^ {4}.*$)|`(?P<code>[^`]*)`|(?P<signature>\bvoid\([^()]*\))"
                    r"|(?<=\()rule: (?P<rule>[a-z-]+)|doc/(?P<page>[\w/]+\.md)"
@@ -90,7 +91,7 @@ class Scope:
 
     def types_in(self, code: str) -> Iterator[tuple[re.Match[str], str]]:
         """The supported types and concepts that code uses, with their links."""
-        for name in re.finditer(NAME, code):
+        for name in re.finditer(NAME, re.sub(r"//.*", blank, code)):
             is_declared = (re.search(r"(\w\s|[>&*.]\s)\s*$", code[:name.start()]) and
                            re.match(r"\s*([,(){=;]|$)", code[name.end():]) and
                            not re.search(r"(->|public|typename) $", code[:name.start()]))
