@@ -137,7 +137,9 @@ BOOST_FIXTURE_TEST_CASE(a_blocking_call_on_the_nodes_thread_is_refused_and_does_
     threaded node{options};
     start(node);
     auto const errors = [&] {
-        return std::array{error_of([&] { node.start({{{1}, "127.0.0.1:0"}}); }),
+        return std::array{error_of([&] {
+                              node.start({{{1}, "127.0.0.1:0"}});
+                          }),
                           error_of([&] { node.propose(1); }),
                           error_of([&] { node.read([](counter const&) {}); })};
     };
