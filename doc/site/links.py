@@ -15,7 +15,8 @@ from repository import ROOT, blank
 CENTRAL = [f"quorate/{name}.hpp" for name in (
     "node", "node/options", "options", "node/policies", "state_machine", "raw_node", "client",
     "quorum_system", "log_stores/wal_options", "transports/tcp_options", "threaded_node",
-    "snapshot_files", "log_store", "snapshot_store", "transport", "clock")]
+    "snapshot_files", "log_store", "snapshot_store", "transport", "clock", "log_stores/database",
+    "log_stores/on_database")]
 NAME = r"(?<![\w:.])[A-Za-z_]\w*(?:::\w+)*"
 PIECE = re.compile(r"(?m)(?P<block>^ {4}.*$)|`(?P<code>[^`]*)`|(?P<signature>\bvoid\([^()]*\))"
                    r"|(?<=\()rule: (?P<rule>[a-z-]+)|doc/(?P<page>[\w/]+\.md)"

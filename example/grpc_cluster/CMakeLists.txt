@@ -10,7 +10,7 @@ foreach(name grpc++ grpc gpr absl_synchronization protobuf)
     list(APPEND libraries "${QUORATE_LIBRARY_${name}}")
 endforeach()
 if(WIN32 OR NOT QUORATE_PROTOC OR NOT QUORATE_GRPC_PLUGIN OR libraries MATCHES "NOTFOUND")
-    message(STATUS "grpc_cluster is not built: it needs POSIX and gRPC (doc/own_connections.md)")
+    message(STATUS "grpc_cluster is not built: it needs POSIX and gRPC (doc/own_policies.md)")
     return()
 endif()
 

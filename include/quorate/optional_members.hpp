@@ -16,6 +16,25 @@
 /// members are not found. An observer's `on` is reported only if it matches no event. A
 /// `direct_writer`'s `release_lock`, `overlapper` and `use_huge_page` are never reported. g++ 16
 /// prints only the first warning of a source file.
+///
+/// These members are optional:
+///
+/// - state machine: see doc/state_machines.md.
+/// - quorum system: `commits` and `elects` beside `is_quorum`, `symmetric`, `gates`,
+///   `commit_index`, `lease`, `kind`, `text`, `encode_named`, `decode_named`, `from_tree`,
+///   `renamed`.
+/// - log store: `maintain`, `is_maintenance_due`, `submit_sync`, `submit_next_sync` with
+///   `overlapper`, `has_sync_ended`, `last_sync_path`, `when_durable`, `save_commit`, `mark_bytes`,
+///   `free_space`, `quota`.
+/// - file policy: `remove_directory`, `next_data`, `page_bytes`, `free_space`, `resolve` with
+///   `has_moved`, `file::renamed`, `direct_writer` with `keep_locked`, `release_lock`, `has_ended`,
+///   `overlapper`, and `use_huge_page` with `huge_page_bytes`.
+/// - snapshot store: `chunk_bytes`.
+/// - transport: `watches_peers`, `endpoint::round_trip`.
+/// - clock: `counts_sleep`, `now_with_sleep`.
+/// - observer: `on`, `for_group`.
+/// - writer of a trace: `unix_ms`.
+/// - type mapped to JSON: `json_name`.
 namespace quorate::inline v1::optional_members {
 
 // NOLINTBEGIN(bugprone-macro-parentheses): the arguments are names.

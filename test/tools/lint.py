@@ -48,11 +48,14 @@ IN_NAMESPACE = files_matching(
 # These headers are read with the sources: their `counter` conflicts with that of the benchmarks.
 WITH_SOURCES = files_matching("test/library/node/")
 # What is only compiled, what old releases wrote, and what is for another system or needs a library
-# that may be missing, is no matter of clang-tidy. rules_src.hpp would only add a second engine.
+# that may be missing, is no matter of clang-tidy. rules_src.hpp would only add a second engine,
+# and so would the nodes of doc/own_policies.md.
 EXEMPT = files_matching("test/compile/must_not_compile/", "test/released/", "test/platforms/",
                         "test/compile/own_functions/program.cpp",
                         "test/bench/cowsql.cpp", "example/grpc_cluster/", "example/notes/",
-                        "**/windows_*", "include/quorate/rules_src.hpp")
+                        "**/windows_*", "include/quorate/rules_src.hpp", "example/own_clock/main.cpp",
+                        "example/own_rule/main.cpp", "example/own_transport/main.cpp",
+                        "example/sqlite_log/one_node.cpp")
 ENGINE = "include/quorate/driver/engine.hpp"
 ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
 # clang-tidy skips system headers. A header of the library is one, unless a unit has included it by

@@ -14,7 +14,7 @@
 namespace quorate::inline v1::transports {
 
 /// The transport over connections that the program dials and accepts itself
-/// (doc/own_connections.md). It opens no port and resolves no name. Otherwise it works as
+/// (doc/own_policies.md). It opens no port and resolves no name. Otherwise it works as
 /// `Protocol`, which is `tcp` or `tls`, and sends the same bytes. It needs POSIX.
 ///
 /// `Dial` is a copyable, default-constructible function object. `dial(address, done)` starts to
