@@ -45,7 +45,8 @@ struct database_options<Db> : std::type_identity<typename Db::options> {};
 /// The store adds checksums, truncation, compaction and the directory's lock, and keeps recent
 /// entries in memory. Each sync is one `write`, and a start reads the whole log once. After damage,
 /// the node refuses to start with `store_corrupt`; unlike `wal`, it does not repair its log from
-/// the other members. A host of many groups cannot use this store.
+/// the other members. A host of many groups cannot use this store, and `quorate_inspect` cannot
+/// read it.
 ///
 /// Its functions are those of log_store.hpp, and only a node calls them.
 template <class Db>
@@ -249,13 +250,15 @@ private:
         if (auto f = directory_.enter(may_create)) return f;
         stored_ = {};
         auto const path = directory_.database_path();
-        return call([&](auto& db) {
+        auto bad = call([&](auto& db) {
             using type = std::remove_reference_t<decltype(*db)>;
             if constexpr (requires { typename type::options; })
                 db = std::make_unique<type>(std::as_const(options_.database));
             else db = std::make_unique<type>();
             return db->open(path, may_create);
         });
+        if (bad) directory_.remove_unused_folder();
+        return bad;
     }
     void disconnect() {
         db_.reset();
