@@ -55,7 +55,7 @@ int main(int argc, char** argv) try {
     if (argc != 4) throw std::invalid_argument{"usage: scores ID MEMBERS PORT"};
     asio::io_context context;
     asio::signal_set signals{context, SIGINT, SIGTERM};
-    signals.async_wait([&](auto...) { context.stop(); });
+    signals.async_wait([&](auto const&...) { context.stop(); });
     auto const port = static_cast<asio::ip::port_type>(std::stoul(argv[3]));
     tcp::acceptor acceptor{context, {asio::ip::address_v4::loopback(), port}};
 

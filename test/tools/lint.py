@@ -53,9 +53,9 @@ WITH_SOURCES = files_matching("test/library/node/")
 EXEMPT = files_matching("test/compile/must_not_compile/", "test/released/", "test/platforms/",
                         "test/compile/own_functions/program.cpp",
                         "test/bench/cowsql.cpp", "example/grpc_cluster/", "example/notes/",
-                        "**/windows_*", "include/quorate/rules_src.hpp", "example/own_clock/main.cpp",
-                        "example/own_rule/main.cpp", "example/own_transport/main.cpp",
-                        "example/sqlite_log/one_node.cpp")
+                        "**/windows_*", "include/quorate/rules_src.hpp",
+                        "example/own_clock/main.cpp", "example/own_rule/main.cpp",
+                        "example/own_transport/main.cpp", "example/sqlite_log/one_node.cpp")
 ENGINE = "include/quorate/driver/engine.hpp"
 ENGINE_GUARD = "QUORATE_DRIVER_ENGINE_HPP"
 # clang-tidy skips system headers. A header of the library is one, unless a unit has included it by
