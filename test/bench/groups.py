@@ -165,13 +165,16 @@ class Parts:
     def report(self, line: str, is_on_target: bool = True, target: str = "") -> None:
         print(f"  {line}", flush=True)
         if not is_on_target:
-            self.shortfalls.append(f"{line} (target: {target})")
+            self.shortfalls.append(f"{line} (target: {target})" if target else line)
+
+    def run_part(self, part: str) -> None:
+        getattr(self, part)()
 
     def run(self, parts: Sequence[str]) -> None:
         for part in parts:
             print(f"{part.replace('_', ' ')}:", flush=True)
             try:
-                getattr(self, part)()
+                self.run_part(part)
             except AssertionError as failure:
                 self.report(f"{part}: {failure}", False, "it ends")
         print("Short of its target:", *(self.shortfalls or ["nothing"]), sep="\n  ")

@@ -19,7 +19,6 @@
 #include <boost/asio/write.hpp>
 #include <cstdint>
 #include <cstdio>
-#include <deque>
 #include <map>
 #include <quorate/client.hpp>
 #include <quorate/service/text/base64.hpp>
@@ -27,53 +26,16 @@
 #include <string>
 #include <string_view>
 #include <vector>
+#include "closed_loop.hpp"
 #include "measure.hpp"
 #include "nodes.hpp"
 
 namespace bench_service {
 
-namespace asio = boost::asio;
 using namespace quorate_bench;
 using namespace std::string_literals;
 
 std::string const value(256, 'x');
-
-/// Times the requests of a closed loop. The first fifth of the time does not count.
-class stopwatch {
-public:
-    explicit stopwatch(double seconds)
-        : seconds_{seconds}, warm_{after(seconds / 5)}, end_{after(seconds)} {}
-
-    /// A request has ended. Returns whether another one follows. If the request was timed, `sent`
-    /// is not the epoch, and becomes now.
-    bool next(steady::time_point& sent) {
-        bool const is_timed = sent != steady::time_point{};
-        if (is_timed) now_ = steady::now();
-        bool const counts = warm_ <= now_ && now_ < end_;
-        if (counts) ++done_;
-        if (counts && is_timed) latencies_.push_back(microseconds(now_ - sent));
-        if (is_timed) sent = now_;
-        return now_ < end_;
-    }
-    point result(std::uint32_t width) {
-        auto p = summary(width, latencies_, 1);
-        p.per_second = static_cast<double>(done_) / (seconds_ * 4 / 5);
-        return p;
-    }
-
-private:
-    static steady::time_point after(double seconds) {
-        return steady::now() +
-               std::chrono::duration_cast<steady::duration>(std::chrono::duration<double>{seconds});
-    }
-
-    double seconds_;
-    steady::time_point warm_;
-    steady::time_point end_;
-    steady::time_point now_;
-    std::uint64_t done_ = 0;
-    std::vector<double> latencies_;
-};
 
 void stream(std::string const& address, std::string const& article, std::uint32_t width,
             stopwatch& watch) {
@@ -114,57 +76,6 @@ point fill(std::string const& address, std::uint32_t width, std::uint64_t keys) 
     while (latencies.size() < keys) context.run_one();
     auto const seconds = microseconds(steady::now() - start) / 1e6;
     return summary(width, latencies, seconds);
-}
-
-asio::ip::tcp::socket connect(asio::io_context& context, std::string const& address) {
-    using namespace quorate::transports;
-    asio::ip::tcp::socket s{context};
-    s.connect(numeric_endpoint(parse_address(address).value()).value());
-    s.set_option(asio::ip::tcp::no_delay{true});
-    return s;
-}
-
-/// Whether the whole answer has arrived. Any answer but a success ends the program.
-bool is_answered(std::string const& in) {
-    if (in.starts_with("+OK") || in.starts_with("$256"))
-        return in.ends_with("K\r\n") || in.ends_with("x\r\n");
-    auto const body = in.find("\r\n\r\n");
-    if (body == std::string::npos && in.starts_with('H')) return false;
-    if (!in.starts_with("HTTP/1.1 200")) check(false, in);
-    auto const length = std::strtoul(in.c_str() + in.find("Content-Length: ") + 16, nullptr, 10);
-    return in.size() == body + 4 + length;
-}
-
-/// One request at a time, of HTTP or RESP.
-struct connection {
-    void send() {
-        in.clear();
-        asio::write(socket, asio::buffer(request));
-        receive();
-    }
-    void receive() {
-        socket.async_read_some(asio::buffer(buffer), [this](error_code ec, std::size_t size) {
-            if (ec) check(false, ec.message());
-            if (!is_answered(in.append(buffer.data(), size))) receive();
-            else if (watch.next(sent)) send();
-        });
-    }
-
-    asio::ip::tcp::socket socket;
-    std::string const& request;
-    stopwatch& watch;
-    steady::time_point sent = steady::now();
-    std::string in{};
-    std::array<char, 2048> buffer{};
-};
-
-void connections(std::string const& address, std::string const& request, std::uint32_t width,
-                 stopwatch& watch) {
-    asio::io_context context{1};
-    std::deque<connection> all;
-    while (all.size() < width) all.push_back({connect(context, address), request, watch});
-    for (auto& c : all) c.send();
-    context.run();
 }
 
 /// As much of HTTP/2 as KV.Put of etcd needs. The requests in flight fit the server's window.
@@ -239,11 +150,6 @@ private:
     std::uint32_t next_id_ = 1;
     std::map<std::uint32_t, steady::time_point> sent_;
 };
-
-std::string post(std::string const& path, std::string const& body) {
-    return "POST " + path + " HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Type: application/json\r\n" +
-           "Content-Length: " + std::to_string(body.size()) + "\r\n\r\n" + body;
-}
 
 point measure(std::string const& kind, std::string const& place, std::uint32_t width,
               double seconds) {
