@@ -390,6 +390,7 @@ public:
     void peer_answered(member_id who, start_number start, instant now, effects& out) {
         checked_step const step{s_};
         s_.now = now;
+        ask_again_when_connected(s_, who);
         on_peer_answered(s_, who, start, out);
     }
 

@@ -206,6 +206,16 @@ void on_heartbeat_timer(state<Rules>& s, leader& l, effects& out) {
     l.commit_before = s.commit;
 }
 
+/// See raft::peer_answered(). A question that was asked without a connection is lost, and the
+/// heartbeat timer would repeat it only after one or two intervals. A host's groups leave that to
+/// their timers, because one connection would start all of them at once.
+template <class Rules>
+void ask_again_when_connected(state<Rules>& s, member_id who) {
+    auto* const l = std::get_if<leader>(&s.office);
+    auto const at = s.voters.position(who);
+    if (!can_rest<Rules> && l && at && !l->peers[*at].heard) l->peers[*at].paused = false;
+}
+
 /// A peer refused an append: looks for the last entry that both logs hold where its hint says. If
 /// that may lie before this log only, the peer needs a snapshot
 /// (rule: snapshot-where-the-log-ends; Z20, Z21).
