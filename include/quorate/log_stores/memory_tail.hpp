@@ -28,6 +28,7 @@ public:
         runs_.clear();
         head_ = 0;
         bytes_ = 0;
+        stop_ = {};
         base_ = base;
         last_ = next_ = taken_ = durable_ = last;
     }
@@ -42,6 +43,7 @@ public:
         trim();
     }
     void truncate_after(log_index i) {
+        stop_ = {};
         while (!empty() && runs_.back().first > i) drop_back();
         if (!empty() && runs_.back().last() > i) {
             auto const kept =
@@ -103,12 +105,19 @@ public:
     }
 
 private:
+    struct place {
+        log_index index;
+        std::size_t offset = 0;  ///< in the bytes of the run that has this entry
+    };
+
     /// The part of `run` from index i on that fits; at least one entry if `force`.
-    static entry_run fitting(entry_run const& run, log_index i, std::uint32_t entries_max,
-                             std::uint64_t bytes_max, bool force) {
+    entry_run fitting(entry_run const& run, log_index i, std::uint32_t entries_max,
+                      std::uint64_t bytes_max, bool force) const {
         auto const skip = static_cast<std::uint32_t>(i - run.first);
         if (skip == 0 && run.count <= entries_max && run.bytes.size() <= bytes_max) return run;
-        auto const from = skip == 0 ? run : sub_run(run, skip, run.count - skip);
+        auto const from = skip == 0          ? run
+                          : i == stop_.index ? from_stop(run)
+                                             : sub_run(run, skip, run.count - skip);
         std::uint32_t count = 0;
         std::size_t size = 0;
         while (count < std::min(from.count, entries_max)) {
@@ -117,7 +126,12 @@ private:
             size += next;
             ++count;
         }
+        if (count < from.count) stop_ = {i + count, run.bytes.size() - from.bytes.size() + size};
         return {i, count, count == 0 ? shared_bytes{} : from.bytes.slice(0, size)};
+    }
+    entry_run from_stop(entry_run const& run) const {
+        return {stop_.index, static_cast<std::uint32_t>(run.last() - stop_.index + 1),
+                run.bytes.slice(stop_.offset, run.bytes.size() - stop_.offset)};
     }
     bool empty() const { return head_ == runs_.size(); }
     void drop_back() {
@@ -144,6 +158,9 @@ private:
     log_index next_;           // of what was set aside; <= last_
     log_index taken_;          // of what the running sync took; <= last_
     log_index durable_;        // what a sync made durable and no truncation replaced
+    /// Where a load last stopped within a run. The state machine takes a long run in many small
+    /// turns, and each would otherwise walk through all earlier entries of the run.
+    mutable place stop_;
 };
 
 }  // namespace quorate::inline v1::log_stores

@@ -1,6 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <algorithm>
 #include <boost/test/unit_test.hpp>
+#include <cstddef>
+#include <cstdint>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/testing/log_store_suite.hpp>
 #include <support/log_facts.hpp>
@@ -73,6 +76,27 @@ BOOST_AUTO_TEST_CASE(a_load_stays_within_its_bounds) {
     out.clear();
     BOOST_TEST(tail.load({24}, 100, 1, out) == 1U);
     BOOST_TEST(tail.load({25}, 100, 1, out) == 0U);
+}
+
+BOOST_AUTO_TEST_CASE(a_load_that_resumes_within_a_run_gets_the_newest_entries) {
+    memory_tail tail{1U << 20U};
+    auto const expect_load = [&](std::uint64_t term, std::uint64_t first, std::size_t payload) {
+        entry_runs out;
+        BOOST_REQUIRE(tail.load({first}, 2, 9999, out) == 2U);
+        BOOST_TEST(std::ranges::equal(out.front().bytes.view(),
+                                      make_run(term, first, 2, payload).bytes.view()));
+    };
+    tail.reset({0}, {0});
+    tail.append(make_run(1, 1, 20, 10));
+    for (std::uint64_t const first : {1U, 3U, 5U, 2U, 4U, 9U, 3U}) expect_load(1, first, 10);
+
+    tail.truncate_after({2});
+    tail.append(make_run(2, 3, 20, 30));
+    expect_load(2, 5, 30);
+
+    tail.reset({0}, {0});
+    tail.append(make_run(3, 1, 20, 50));
+    expect_load(3, 7, 50);
 }
 
 BOOST_AUTO_TEST_SUITE_END()
