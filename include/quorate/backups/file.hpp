@@ -47,6 +47,7 @@ failure write_part(Source& from, std::string const& path, work_progress& progres
     if (head.taken_at == 0) head.taken_at = static_cast<std::uint64_t>(std::time(nullptr));
     auto const& digest = from.id().digest;
     snapshot_stores::file_draft<log_stores::system_files> out{files, path, head, digest};
+    out.overlap_writes();
     bool goes_on = false;
     if (is_there) {
         if (auto f = out.resume(digest.chunks, goes_on)) return f;

@@ -165,6 +165,7 @@ failure write_state(restored_node const& r, Source& from, SnapshotStore& snapsho
     if (auto f = snapshots.open().second) return f;
     typename SnapshotStore::draft draft;
     if (auto f = snapshots.begin(r.head, draft)) return f;
+    if constexpr (requires { draft.overlap_writes(); }) draft.overlap_writes();
     auto const copy = [&](snapshot_chunk const& c) { return draft.write(c); };
     if (auto f = read_all(from, progress, copy)) return f;
     return snapshots.finish(draft).second;
