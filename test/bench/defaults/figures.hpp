@@ -12,6 +12,8 @@
 #include <cstdio>
 #include <functional>
 #include <future>
+#include <quorate/codec.hpp>
+#include <quorate/entry_run.hpp>
 #include <string>
 #include <thread>
 #include <utility>
@@ -32,11 +34,13 @@ inline void print(std::string const& name, double value) {
     static_cast<void>(std::fflush(stdout));
 }
 
+inline store::command text_of(std::size_t bytes) { return store::text{std::string(bytes, 'x')}; }
+
 /// Keeps `width` writes in flight for as long as `has_next()`, which is called after each.
 template <class Target>
 void keep_writing(Target& target, std::uint32_t width, std::size_t bytes,
                   std::function<bool()> const& has_next) {
-    store::command const command = store::text{std::string(bytes, 'x')};
+    auto const command = text_of(bytes);
     std::promise<void> end;
     auto const ended = end.get_future();
     auto running = width;
@@ -65,14 +69,16 @@ void print_write_rates(Target& target) {
     }
 }
 
-/// Appends `count` commands of 100 bytes, and prints their total size. Precondition: count >= 1024.
+/// Appends `count` commands of 100 bytes, and prints the size of their entries.
+/// Precondition: there are at least 1,024.
 template <class Target>
 void fill_log(Target& target, std::uint32_t count) {
     constexpr std::uint32_t width = 1024;
     constexpr std::size_t bytes = 100;
     auto begun = width;
     keep_writing(target, width, bytes, [&] { return begun++ < count; });
-    print("bytes", static_cast<double>(count * bytes));
+    auto const encoded = quorate::encode_value(text_of(bytes)).size();
+    print("bytes", static_cast<double>(count * (quorate::entry_header_size + encoded)));
 }
 
 /// Prints the two longest of the writes during `take_snapshot()` and the next quarter second.
