@@ -88,11 +88,12 @@ struct connection {
         receive();
     }
     void receive() {
-        socket.async_read_some(asio::buffer(buffer), [this](boost::system::error_code ec, std::size_t size) {
-            if (ec) check(false, ec.message());
-            if (!is_answered(in.append(buffer.data(), size))) receive();
-            else if (watch.next(sent)) send();
-        });
+        socket.async_read_some(asio::buffer(buffer),
+                               [this](boost::system::error_code ec, std::size_t size) {
+                                   if (ec) check(false, ec.message());
+                                   if (!is_answered(in.append(buffer.data(), size))) receive();
+                                   else if (watch.next(sent)) send();
+                               });
     }
 
     asio::ip::tcp::socket socket;

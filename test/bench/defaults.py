@@ -234,7 +234,8 @@ class Bench(Parts):
             if figure.name not in rounds["quorate"][0]:
                 continue  # a server has no timer of the program
             text, found = compare(figure, rounds["quorate"], rounds.get(BASELINE, []))
-            line = f"{figure.name}, {interface}, {size:,} {scenario.size_unit}: {text}"
+            through = "" if name == "codec" else f"{interface}, "
+            line = f"{figure.name}, {through}{size:,} {scenario.size_unit}: {text}"
             if figure.goal and size_name != "small":
                 self.report(f"{line}; goal: {figure.goal}", figure.goal.allows(found))
             else:

@@ -118,8 +118,11 @@ void writes(nodes& c, std::uint32_t size) { print_write_rates(c.bootstrap(size))
 
 int main(int argc, char** argv) {
     using namespace quorate_bench::defaults::embedded;
-    quorate_bench::defaults::run_scenario<quorate::default_policies>(
-        argc, argv,
-        {{"elections", elections}, {"snapshot", snapshot}, {"backup", backup}, {"restart", restart},
-         {"catch_up", catch_up}, {"writes", writes}});
+    quorate_bench::defaults::run_scenario<quorate::default_policies>(argc, argv,
+                                                                     {{"elections", elections},
+                                                                      {"snapshot", snapshot},
+                                                                      {"backup", backup},
+                                                                      {"restart", restart},
+                                                                      {"catch_up", catch_up},
+                                                                      {"writes", writes}});
 }
