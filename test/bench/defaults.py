@@ -22,7 +22,8 @@ import tempfile
 import time
 from collections.abc import Callable, Iterable
 
-from cluster import ROOT, SERVE, Client, Cluster, Server, is_listening, run, temporary_folder, until
+from cluster import (ROOT, SERVE, Client, Cluster, Server, execute, is_listening, run,
+                     temporary_folder, until)
 from comparison import post
 from defaults_table import BASELINE, EMBEDDED, INTERFACES, SCENARIOS, SIZES, compare
 from groups import Parts, take_turns
@@ -53,7 +54,9 @@ def build_baseline(programs: Iterable[str]) -> pathlib.Path:
 
 
 def values_of(*command: object) -> Values:
-    return {name: float(value) for name, value in map(str.split, run(*command).splitlines())}
+    done = execute(*command)
+    assert done.returncode == 0, done
+    return {name: float(value) for name, value in map(str.split, done.stdout.splitlines())}
 
 
 def seconds(work: Callable[[], object]) -> float:
