@@ -392,6 +392,7 @@ public:
     void peer_answered(member_id who, start_number start, instant now, effects& out) {
         checked_step const step{s_};
         s_.now = now;
+        ask_again_when_connected(s_, who);
         on_peer_answered(s_, who, start, out);
         plan_restart_vote(s_);
     }
