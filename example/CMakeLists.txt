@@ -60,8 +60,10 @@ quorate_program(stock_tls "${CMAKE_CURRENT_BINARY_DIR}/stock_tls.cpp" EXCLUDE_FR
 
 if(SQLite3_FOUND AND NOT WIN32)
     quorate_program(sqlite sqlite LINK quorate::serve SQLite3::SQLite3)
+    quorate_program(sqlite_log sqlite_log/main.cpp sqlite_log/sqlite_db.cpp
+        LINK quorate::service SQLite3::SQLite3)
 else()
-    message(STATUS "sqlite is not built: it needs POSIX and SQLite 3.37 (libsqlite3-dev)")
+    message(STATUS "sqlite and sqlite_log need POSIX and SQLite 3.37 (libsqlite3-dev)")
 endif()
 
 if(QUORATE_ROCKSDB)
@@ -105,7 +107,7 @@ quorate_program_set(demo_servers ${demo_servers})
 quorate_program_set(servers ${demo_servers} large_store shard_server sqlite)
 
 # --- small programs -------------------------------------------------------------------------------
-foreach(name backup billing grow member_file threads three_nodes)
+foreach(name backup billing grow member_file scores threads three_nodes)
     quorate_program(${name} ${name} LINK quorate::compiled)
 endforeach()
 quorate_program(counter counter WITHOUT_BASE LINK quorate::compiled)  # links as a user's does
@@ -113,6 +115,12 @@ quorate_program(live_counter live_counter LINK quorate::compiled quorate::servic
 quorate_program(shards shards/shards.cpp LINK quorate::hosted)
 quorate_program(shard_catalog shards/catalog.cpp LINK quorate::catalog)
 quorate_program(own_quorum own_quorum)
+quorate_program(own_rule own_rule EXCLUDE_FROM_ALL LINK quorate::rules)
+if(LINUX)
+    quorate_program(own_clock own_clock/main.cpp own_clock/raw_clock.cpp EXCLUDE_FROM_ALL)
+    quorate_program(own_clock_check own_clock/check.cpp own_clock/raw_clock.cpp)
+    quorate_program(own_transport own_transport EXCLUDE_FROM_ALL)
+endif()
 quorate_program(raw_cluster raw_cluster WITHOUT_BASE)
 if(LINUX)
     quorate_program(raw_server raw_server WITHOUT_BASE)

@@ -215,6 +215,8 @@ if(LINUX AND NOT QUORATE_SANITIZE)
         <group_server>)
 
     quorate_check(member_file 120 "${here}/servers/member_file/run" <member_file>)
+    quorate_check(own_clock 120 <own_clock_check>)
+    quorate_check(scores 300 "${here}/servers/scores/run" <scores>)
     quorate_check(raw_server 300 "${here}/servers/raw_server/run" <raw_server>)
     quorate_check(locks 600 "${here}/servers/locks/run" <locks> <locks_elect> <preloaded>)
     quorate_check(witness 600 "${here}/servers/witness/run"
@@ -246,6 +248,11 @@ if(LINUX)
 endif()
 if(LINUX AND TARGET sqlite)
     quorate_suite(own_store 900 library/own_store LINK quorate::compiled SQLite3::SQLite3)
+    quorate_suite(sqlite_log_suites 300 library/sqlite_log ../example/sqlite_log/sqlite_db.cpp
+        LINK SQLite3::SQLite3 FILTER !*/it_survives_a_crash*)
+    quorate_check(sqlite_log_crashes 900 LONG <sqlite_log_suites> --run_test=*/it_survives_a_crash*)
+    quorate_check(sqlite_log_servers 900 LONG "${here}/servers/sqlite_log/run" <sqlite_log>
+        <quoratectl>)
     quorate_suite(raw_kit_sqlite 600 LONG library/raw_kit EXCEPT library/raw_kit/files.cpp
         library/raw_kit/example.cpp LINK SQLite3::SQLite3)
 endif()
@@ -362,6 +369,12 @@ quorate_bench(admin quorate::compiled quorate::service)
 quorate_bench(compared_results quorate::compiled)
 quorate_bench(cow_stock quorate::serve)
 quorate_bench(deadlines quorate::compiled quorate::hosted)
+foreach(program IN ITEMS "client;quorate::client" codec "nodes;quorate::compiled"
+        "rules;quorate::rules" "server;quorate::serve")  # defaults.py has its own build
+    list(POP_FRONT program name)
+    quorate_program(bench_defaults_${name} bench/defaults/${name}.cpp EXCLUDE_FROM_ALL
+        LINK ${program})
+endforeach()
 quorate_bench(failover quorate::compiled)
 quorate_bench(keyed_stock quorate::serve)
 quorate_bench(linked_snapshot quorate::compiled)

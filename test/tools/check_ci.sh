@@ -90,7 +90,7 @@ rest() {
     built clang raw_runs && check follows_spec build/clang/bin/raw_runs 101 20
     finish
     check has_one_vtable build/demo/bin/kv
-    # own_rules needs two builds of one quorum type, and released_refusals a file policy.
-    check has_engines 14 clang rest
+    # own_rules needs two builds of one quorum type, and released_refusals two log stores.
+    check has_engines 15 clang rest
     check has_engines 7 demo demo_servers optimized
 }

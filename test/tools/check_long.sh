@@ -38,7 +38,7 @@ run_starts() { # 15: the other steps' files compile and their scripts start
 
 # === manual: pages and public comments
 
-run_manual() { # 15: builds the site, and follows the README and both tutorials
+run_manual() { # 20: builds the site, and follows the README, both tutorials and own_policies.md
     check packages_install book && check side_by_side doc/build -- test/compile/tutorial/run
 }
 
@@ -393,6 +393,7 @@ run_bench() { # 55: the benchmarks build, and services have not become slower
         check test/bench/$script.py $bench ${etcd:+--etcd "$etcd/bin/etcd"}
     done
     check test/bench/large.py $bench
+    check packages_install stores && check test/bench/rocksdb_log.py $bench
     # The import is last, because deleting its 12 GiB stalls later syncs.
     check packages_install notes && built bench notes && check test/bench/importing.py $bench
 }

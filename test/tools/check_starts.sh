@@ -25,7 +25,7 @@ compiles() {
 start_scripts() {
     local script
     for script in test/bench/{groups,deadlines,importing,raw_node,watches}.py \
-        test/bench/{large,lock_services,long_links}.py \
+        test/bench/{defaults,large,lock_services,long_links}.py \
         test/servers/autopilot/run "$groups"/small_disks.py \
         "$groups"/{levels,large_state,disk_space,repair,large_store,database_faults}.py; do
         python3 -B "$script" --help >/dev/null || return

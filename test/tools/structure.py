@@ -92,6 +92,7 @@ PARTS = {
                             "protocol"),
          "contracts": Layer("clock.hpp codec.hpp command_guards.hpp cow_map.hpp deadlines.hpp "
                             "log_store.hpp log_stores/files.hpp observer.hpp snapshot_store.hpp "
+                            "log_stores/database.hpp log_stores/database_calls.hpp "
                             "state_machine.hpp transport.hpp with_time.hpp timing/ "
                             "machines/adapted.hpp machines/check_types.hpp machines/markers.hpp "
                             "machines/result_types.hpp machines/shared_state.hpp "
@@ -253,7 +254,8 @@ PARTS = {
          "raw_kit": Layer("testing/raw_*.hpp testing/crash_directory.hpp", "values codecs raw laws",
                           "raw_kit")},
         allows={Ban.SLEEP: "testing/clock_suite.hpp", Ban.REAL_TIME: "testing/transport_suite.hpp",
-                Ban.UNORDERED: "testing/linearizability.hpp"}),
+                Ban.UNORDERED: "testing/linearizability.hpp",
+                Ban.SYSTEM: "testing/file_size_limit.hpp"}),
     "sim": Part(
         "the simulator", "sim/cluster.hpp sim/campaign.hpp",
         {"sim": Layer("sim/", f"{NODE} {POLICIES} core machines piloting laws testing",

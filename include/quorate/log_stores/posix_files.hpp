@@ -137,6 +137,11 @@ public:
         // Some sandboxes lack the call; `sync` then writes everything.
         return errno == ENOSYS || errno == EPERM ? failure{} : refused(f.path(), "sync", errno);
     }
+    /// Starts to write this range to the device. A later `write_back` or `sync` reports a failure.
+    void start_write_back(file& f, std::uint64_t offset, std::uint64_t size) {
+        ::sync_file_range(f.descriptor(), static_cast<std::int64_t>(offset),
+                          static_cast<std::int64_t>(size), SYNC_FILE_RANGE_WRITE);
+    }
 #endif
     failure size(file const& f, std::uint64_t& out);
     /// The first place from `offset` on that may have anything but zeros: it looks for no data in

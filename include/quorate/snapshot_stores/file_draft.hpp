@@ -95,6 +95,10 @@ public:
     /// Leaves all waiting for the disk to `seal`, if the system can write back a file in pieces.
     /// Call it before the first `write`.
     void postpone_syncs() { is_postponing_ = can_write_back && !linking_; }
+    /// Lets the device write each piece while the next one is prepared, and leaves the sync to
+    /// `seal`, if the system can. Two pieces may then be ahead of a log on the same disk. Call it
+    /// before the first `write`, in place of `postpone_syncs`.
+    void overlap_writes() { is_overlapping_ = can_overlap && !linking_; }
     /// Lets `link_range` reuse the checksums of this snapshot, which must be in the same store.
     void reuse_from(snapshot_id const& previous) {
         if (linking_) linking_->reuse_from(*this, previous);
@@ -178,11 +182,25 @@ private:
 
     static constexpr bool can_write_back =
         requires(Files& files, typename Files::file& f) { files.write_back(f, 0, 0); };
+    static constexpr bool can_overlap =
+        requires(Files& files, typename Files::file& f) { files.start_write_back(f, 0, 0); };
 
     failure end_chunk(snapshot_chunk const& c) {
-        if (!failed_ && !is_postponing_ && unsynced_bytes_max <= unsynced_) failed_ = sync();
+        if (!failed_ && !is_postponing_ && unsynced_bytes_max <= unsynced_)
+            failed_ = is_overlapping_ ? start_pieces() : sync();
         if (!failed_) order_.add(c);
         return failed_;
+    }
+    /// Starts to write each complete piece to the device, and waits for the previous one.
+    failure start_pieces() {
+        constexpr auto piece = unsynced_bytes_max;
+        if constexpr (can_overlap)
+            for (; piece <= unsynced_; unsynced_ -= piece, started_ += piece) {
+                files_.start_write_back(file_, started_, piece);
+                if (started_ == 0) continue;
+                if (auto f = files_.write_back(file_, started_ - piece, piece)) return f;
+            }
+        return {};
     }
     writer encoded_head() {
         writer out;
@@ -219,7 +237,9 @@ private:
                                                                                           nullptr};
     typename Files::file range_file_{};  // that is being received
     std::uint64_t unsynced_ = 0;         // bytes
+    std::uint64_t started_ = 0;          // bytes that `start_pieces` has taken from `unsynced_`
     bool is_postponing_ = false;
+    bool is_overlapping_ = false;
     failure failed_;
 };
 

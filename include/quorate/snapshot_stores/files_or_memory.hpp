@@ -65,6 +65,9 @@ public:
     void postpone_syncs() {
         if (auto* const file = std::get_if<0>(&of_)) file->postpone_syncs();
     }
+    void overlap_writes() {
+        if (auto* const file = std::get_if<0>(&of_)) file->overlap_writes();
+    }
     void reuse_from(snapshot_id const& previous) {
         if (auto* const file = std::get_if<0>(&of_)) file->reuse_from(previous);
     }
