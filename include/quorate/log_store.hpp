@@ -54,9 +54,10 @@
 ///
 /// Files: A node constructs its store from the member type `options`. If those have a `std::string
 /// directory`, the node keeps its snapshots and its own small records there. Otherwise set
-/// `node_options::snapshots.directory`, which then holds both. Without either directory, only a
-/// `volatile_log` starts. Resolve paths in the constructor, because the working directory may
-/// change. While a store is open, another `open` of its data must fail with `store_locked`.
+/// `node_options::snapshots.directory`, which then holds both. Without either directory, the node
+/// keeps no records, and the default snapshot store works only with a `volatile_log`. Resolve paths
+/// in the constructor, because the working directory may change. While a store is open, another
+/// `open` of its data must fail with `store_locked`.
 ///
 /// Lifetime: The bytes that `load` and `read` return must never change, because the node may keep
 /// them.

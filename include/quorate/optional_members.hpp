@@ -28,7 +28,8 @@
 ///   `free_space`, `quota`.
 /// - file policy: `remove_directory`, `next_data`, `page_bytes`, `free_space`, `resolve` with
 ///   `has_moved`, `file::renamed`, `direct_writer` with `keep_locked`, `release_lock`, `has_ended`,
-///   `overlapper`, and `use_huge_page` with `huge_page_bytes`.
+///   `overlapper`, `use_huge_page` with `huge_page_bytes`, and `can_write_back` with `write_back`
+///   and `start_write_back`.
 /// - snapshot store: `chunk_bytes`.
 /// - transport: `watches_peers`, `endpoint::round_trip`.
 /// - clock: `counts_sleep`, `now_with_sleep`.

@@ -182,7 +182,9 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// `static constexpr std::uint64_t trial_load_bytes`, which also declares that it shares no state.
 /// A trial needs memory for a second state, so it is made only for snapshots of fewer bytes, and
 /// for those in which the codec has written an invalid value. For a state that is saved
-/// automatically, the default is 64 MiB. A durable machine gets no trial, nor one whose limit is 0.
+/// automatically, the default is 64 MiB if it has a hook, or a map or set whose order depends on
+/// your code or on floating-point numbers; otherwise only an invalid value causes a trial. A
+/// durable machine gets no trial, nor one that declares a limit of 0.
 template <class M>
 concept snapshottable_machine = requires(M& m, M const& c, writer& out, reader& in) {
     { c.save(out) } -> std::same_as<void>;

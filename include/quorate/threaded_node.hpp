@@ -3,16 +3,19 @@
 #ifndef QUORATE_THREADED_NODE_HPP
 #define QUORATE_THREADED_NODE_HPP
 
+#include <boost/asio/as_tuple.hpp>
 #include <boost/asio/use_future.hpp>
 #include <boost/system/errc.hpp>
 #include <boost/system/system_error.hpp>
 #include <boost/throw_exception.hpp>
 #include <future>
+#include <quorate/error_category.hpp>
 #include <quorate/fwd.hpp>
 #include <quorate/node.hpp>
 #include <quorate/node/policies.hpp>
 #include <quorate/node/until.hpp>
 #include <quorate/service/process/context_thread.hpp>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -73,30 +76,40 @@ public:
 
     /// Calls `async_start`, and returns once the node listens. It does not wait for other members.
     start_report start(std::vector<first_member> members) {
-        return this->async_start(std::move(members), future_token()).get();
+        return result_of(this->async_start(std::move(members), future_token()));
     }
     /// Calls `async_propose`, and returns the result of `apply`. Before you retry after an
     /// exception, check `outcome_of` its code: the command may still take effect.
     template <class Command = typename Machine::command>
     auto propose(Command&& c) {
-        return this->async_propose(std::forward<Command>(c), future_token()).get();
+        return result_of(this->async_propose(std::forward<Command>(c), future_token()));
     }
     /// Calls `async_read`, and returns the result of the query, which has seen every write that was
     /// acknowledged before this call. The query may refer to the caller's local variables.
     template <class Query>
     auto read(Query query) {
-        return this->async_read(std::move(query), future_token()).get();
+        return result_of(this->async_read(std::move(query), future_token()));
     }
 
 private:
     /// Refuses before the call starts, so that the command of a refused write is never executed.
-    boost::asio::use_future_t<> future_token() const {
+    boost::asio::as_tuple_t<boost::asio::use_future_t<>> future_token() const {
         if (thread_executor().running_in_this_thread())
             boost::throw_exception(boost::system::system_error{
                 make_error_code(boost::system::errc::resource_deadlock_would_occur),
                 "threaded_node: start, propose and read cannot wait on the node's own thread; call "
                 "async_start, async_propose or async_read there"});
-        return {};
+        return boost::asio::as_tuple(boost::asio::use_future);
+    }
+    /// The text of Boost's own exception would begin with the general message of the error.
+    template <class... Result>
+    static auto result_of(std::future<std::tuple<error_code, Result...>> future) {
+        auto outcome = future.get();
+        if (auto const& ec = std::get<0>(outcome))
+            boost::throw_exception(message_of(ec) == ec.message()
+                                       ? boost::system::system_error{ec}
+                                       : boost::system::system_error{ec, message_of(ec)});
+        if constexpr (sizeof...(Result) != 0) return std::get<1>(std::move(outcome));
     }
 };
 

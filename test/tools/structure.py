@@ -170,7 +170,7 @@ PARTS = {
          "umbrella": Layer("quorate.hpp", f"{NODE} {POLICIES}")},
         allows={Ban.REAL_TIME: "driver/lone_start.hpp machines/sessions.hpp",
                 Ban.SYSTEM: "driver/sync_signal.hpp",
-                Ban.THREADS: "service/ driver/snapshot_thread.hpp", Ban.TYPE_ERASURE: "service/"},
+                Ban.THREADS: "service/ driver/snapshot_threads.hpp", Ban.TYPE_ERASURE: "service/"},
         namespaces={"announcements": "node/announced_address.hpp", "machines": "snapshot_files.hpp",
                     "option_checks": "node/file_policies.hpp node/options.hpp",
                     "rehearsals": "node/rehearsal.hpp",

@@ -437,11 +437,12 @@ template <class Policies>
 failure check_layout(node_options<Policies> const& o) {
     using log = typename Policies::log_store;
     using snapshots = typename Policies::snapshot_store;
-    auto const completed = driver::completed(o);
+    auto completed = o.snapshots;
+    driver::complete_directory(completed, o.store);
     if constexpr (driver::may_be_volatile<snapshots>)
-        if (auto f = driver::check_durability<log>(o.store, snapshots{completed.snapshots}))
+        if (auto f = driver::check_durability<log>(o.store, snapshots{completed}))
             return {f.code, "restore: " + f.text};
-    if (driver::directory_in(completed.snapshots).empty())
+    if (driver::directory_in(completed).empty())
         return {errc::option_invalid,
                 "restore: set store.directory, or else snapshots.directory; the snapshot store "
                 "must write there"};

@@ -4,11 +4,15 @@
 #define QUORATE_CODECS_DECODABLE_HPP
 
 #include <algorithm>
+#include <array>
 #include <boost/core/no_exceptions_support.hpp>
 #include <concepts>
+#include <cstddef>
+#include <functional>
 #include <memory>
 #include <quorate/codec.hpp>
 #include <quorate/shared_bytes.hpp>
+#include <tuple>
 #include <type_traits>
 #include <utility>
 #include <variant>
@@ -20,29 +24,43 @@ namespace quorate::inline v1::codecs {
 template <class T>
 concept ordered_container = shape<T>::is == kind::map || shape<T>::is == kind::set;
 
-/// A map or set whose keys always ascend strictly, because no user code and no NaN is compared.
-template <class T, class Key = typename T::key_type>
-concept plainly_ordered = std::same_as<typename T::key_compare, std::less<Key>> &&
-                          (shape<Key>::is == kind::integer || shape<Key>::is == kind::string);
+/// Whether comparing two keys calls no user code, and meets no NaN.
+template <class Key>
+inline constexpr bool is_plain_key =
+    shape<Key>::is == kind::integer || shape<Key>::is == kind::string;
+template <class A, class B>
+inline constexpr bool is_plain_key<std::pair<A, B>> = is_plain_key<A> && is_plain_key<B>;
+template <class First, class... Others>
+inline constexpr bool is_plain_key<std::tuple<First, Others...>> =
+    (is_plain_key<First> && ... && is_plain_key<Others>);
+template <class T, std::size_t Size>
+inline constexpr bool is_plain_key<std::array<T, Size>> = Size != 0 && is_plain_key<T>;
 
-template <class T>
+/// A map or set whose keys always ascend strictly.
+template <class T, class Key = typename T::key_type>
+concept plainly_ordered =
+    is_plain_key<Key> && (std::same_as<typename T::key_compare, std::less<Key>> ||
+                          std::same_as<typename T::key_compare, std::less<>>);
+
+template <class T, bool HasNotes = false>
 constexpr bool always_decodes();
-template <class... Parts>
+template <bool HasNotes = false, class... Parts>
 constexpr bool all_always_decode(type_list<Parts...> /*parts*/) {
-    return (always_decodes<Parts>() && ...);
+    return (always_decodes<Parts, HasNotes>() && ...);
 }
 
-/// Whether the encoding of every value of `T` decodes. A variant may be valueless.
-template <class T>
+/// Whether the encoding of every value of `T` decodes. A variant may be valueless, and an enum
+/// unknown. With `HasNotes`, those two do not count, because `save_notes` reports them.
+template <class T, bool HasNotes>
 constexpr bool always_decodes() {
     using parts = typename shape<T>::parts;
-    if constexpr (shape<T>::is == kind::hook || shape<T>::is == kind::variant ||
+    if constexpr (shape<T>::is == kind::hook || (shape<T>::is == kind::variant && !HasNotes) ||
                   shape<T>::is == kind::release)
         return false;
-    else if constexpr (shape<T>::is == kind::enumeration) return !checked_enum<T>;
+    else if constexpr (shape<T>::is == kind::enumeration) return HasNotes || !checked_enum<T>;
     else if constexpr (ordered_container<T>)
-        return plainly_ordered<T> && codecs::all_always_decode(parts{});
-    else return codecs::all_always_decode(parts{});
+        return plainly_ordered<T> && codecs::all_always_decode<HasNotes>(parts{});
+    else return codecs::all_always_decode<HasNotes>(parts{});
 }
 
 /// Only decoding tells whether a hook accepts its bytes. The library's own hooks specialize this.

@@ -173,7 +173,7 @@ template <class Rules>
     auto const* const c = std::get_if<candidate>(&s.office);
     bool const was_refused =
         c && c->pre && std::ranges::count(c->answers, candidate::answer::refused) != 0;
-    if ((!c || was_refused) && !s.disk && !follows_a_living_leader(s, {}))
+    if ((!c || c->is_restart || was_refused) && !s.disk && !follows_a_living_leader(s, {}))
         start_pre_vote(s, false, out);
     else if (c && c->pre) count_vote(s, s.self, candidate::answer::granted, out);
 }

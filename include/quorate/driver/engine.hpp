@@ -25,7 +25,7 @@
 #include <quorate/driver/network.hpp>
 #include <quorate/driver/pilot_support.hpp>
 #include <quorate/driver/replica.hpp>
-#include <quorate/driver/snapshot_thread.hpp>
+#include <quorate/driver/snapshot_threads.hpp>
 #include <quorate/driver/sync_signal.hpp>
 #include <quorate/driver/waiters/proposals.hpp>
 #include <quorate/driver/waiters/status_waiters.hpp>
@@ -201,7 +201,7 @@ private:
     replica<Policies> replica_;
     alarm<typename Policies::clock::template timer<strand_type>> alarm_;
     [[no_unique_address]] signal_type signal_;
-    snapshot_thread thread_;
+    snapshot_threads threads_;
     boost::intrusive_ptr<job_memory> job_memory_[lane_count];  ///< made when a lane is first used
     boost::intrusive_ptr<job_memory> apply_memory_;            ///< for `on_applied`
 };
@@ -275,7 +275,7 @@ void running_engine<Policies>::complete_batch(gathered* calls) {
     mail_.end_batch();
     set_alarm();
     if (!replica_.is_open() && !signal_.is_awaited()) signal_.close();
-    if (!replica_.is_open() && !replica_.has_snapshot_job()) thread_.end();
+    if (!replica_.is_open() && !replica_.has_snapshot_job()) threads_.end();
     replica_.end_batch();
     if constexpr (can_rest<Policies>)
         if (!is_batch_due_ && (replica_.is_idle() || replica_.take_settled())) release_memory();
@@ -347,8 +347,9 @@ void running_engine<Policies>::start_job(lane which) {
     }
     if constexpr (allows_snapshot_thread<Policies>)
         if (!options_.disk && !replica_.needs_machine_executor(which) &&
-            replica_.is_library_job(which) && thread_.start(link_.executor().context()))
-            return thread_.post(std::move(job));
+            replica_.is_library_job(which))
+            if (auto const thread = threads_.start(which, link_.executor().context()))
+                return boost::asio::post(*thread, std::move(job));
     if (where) boost::asio::post(*where, std::move(job));
     else boost::asio::post(link_.executor(), std::move(job));
 }
@@ -369,7 +370,8 @@ void running_engine<Policies>::set_alarm() {
 template <class Policies>
 void running_engine<Policies>::on_context_gone() {
     link_.cut();
-    thread_.end();
+    replica_.interrupt_snapshot();
+    threads_.end();
     link_.release();
     alarm_.close();
     signal_.close();

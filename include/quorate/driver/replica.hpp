@@ -267,6 +267,7 @@ public:
     /// Whether that job is one on snapshots that calls no function of the program's state machine.
     bool is_library_job(lane which) const { return !snapshots_.calls_program(which); }
     bool has_snapshot_job() const { return snapshots_.is_busy(); }
+    void interrupt_snapshot() { snapshots_.interrupt(); }
     /// Where `run(lane::machine)` was called: see machine_lane.
     machines::apply_signal* pending_apply() const { return machine_.pending_apply(); }
     /// See snapshots::queue().
@@ -754,7 +755,7 @@ private:
     /// Blocks. Nothing else has used the log or the snapshots yet.
     [[gnu::cold]] void accept_log(recovered_log const& log) {
         auto bad = check_recovered_log(log, options_.id);
-        if (!bad) bad = guarded("the file policy", [&] { return claim_.acquire(log.identity); });
+        if (!bad) bad = guarded("the file policy", [&] { return claim_.acquire(log); });
         if (bad) disk_.reject_opening(std::move(bad));
     }
     void end_disk() {

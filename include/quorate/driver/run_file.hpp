@@ -29,11 +29,13 @@ namespace quorate::inline v1::driver {
 /// The file of a `run_record`, without the type of its file policy. `read` and `write` block.
 class run_file {
 public:
-    /// The file of a node with these options. Nothing if it keeps no records.
+    /// The file of a node with these options. Nothing if it keeps no records, or if no store has a
+    /// file policy: both may encrypt by themselves, and this file can hold the results of sessions.
     template <class Options>
     static std::optional<run_file> of([[maybe_unused]] Options const& o) {
         using files = decltype(driver::record_files(o));
-        if constexpr (log_stores::resolving_files<files>)
+        constexpr bool has_policy = requires { o.store.files; } || requires { o.snapshots.files; };
+        if constexpr (has_policy && log_stores::resolving_files<files>)
             if (auto const directory = driver::record_directory(o); !directory.empty())
                 return run_file{record_file<files>{driver::record_files(o),
                                                    files::resolve(directory), "last_run"}};

@@ -39,8 +39,9 @@ public:
 
     /// Creates and locks the directory. Fails with store_locked or store_foreign if another log has
     /// it. It may be called again for the same log.
-    [[gnu::cold]] failure acquire(store_identity const& log) {
+    [[gnu::cold]] failure acquire(recovered_log const& opened) {
         if (directory_.empty()) return {};
+        auto const& log = opened.identity;
         release();
         if (auto f = files_.make_directory(directory_)) return f;
         if (auto f = files_.lock(directory_ + "/owner.lock", lock_)) {
@@ -50,18 +51,21 @@ public:
         }
         record_file<Files> file{files_, directory_, "owner"};
         std::vector<recorded_types::alternative> rows;
-        if (auto f = file.read({}, rows)) return f;
+        // A file that another file policy has written counts as damaged, and is written again.
+        if (auto f = file.read({}, rows); f && f.code != errc::store_corrupt) return f;
         recorded_types::alternative const own{log.node.value, to_text(log.store)};
         if (rows.empty()) return is_durable_ ? file.write({own}) : failure{};
         if (rows.front() == own) return {};
-        return {errc::store_foreign,
-                codecs::concat({"snapshots.directory: ", directory_, " belongs to store ",
-                                rows.front().text, " of node ", rows.front().fingerprint,
-                                ", but this node's log belongs to store ", own.text,
-                                "; give each node its own directory; if that log was deleted, "
-                                "delete this directory too; if this is your copy of another "
-                                "node's directory, delete ",
-                                file.path()})};
+        return {
+            errc::store_foreign,
+            codecs::concat(
+                {"snapshots.directory: ", directory_, " belongs to store ", rows.front().text,
+                 " of node ", rows.front().fingerprint, ", but this node's log belongs to store ",
+                 own.text, "; give each node its own directory; ",
+                 // A log with entries may need these very snapshots.
+                 opened.last ? "" : "if that log was deleted, delete this directory too; ",
+                 "if these are this log's snapshots, or a copy of them, delete only ",
+                 file.path()})};
     }
     void release() { lock_ = {}; }
 
@@ -74,7 +78,7 @@ private:
 
 /// For a host's replica, whose host guards all directories, and for a simulated node.
 struct no_snapshot_claim {
-    static failure acquire(store_identity const&) { return {}; }
+    static failure acquire(recovered_log const&) { return {}; }
     static void release() {}
 };
 

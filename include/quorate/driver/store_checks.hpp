@@ -114,11 +114,11 @@ inline failure check_read(entry_runs& runs, log_index first, std::uint32_t entri
     return {};
 }
 
-/// The store's `read`, and then `check_read`. Blocks. Precondition: `out` is empty.
+/// The store's `read`, and then `check_read`. Blocks.
 template <class Store>
 failure checked_read(Store& store, log_index first, std::uint32_t entries_max,
                      std::uint64_t bytes_max, entry_runs& out) {
-    assert(out.empty());
+    out.clear();  // an earlier try may have ended with a shortage
     auto bad = store.read(first, entries_max, bytes_max, out);
     // A host's replica has its entries in memory, where they were checked before.
     if (bad || log_stores::log_sharer<Store>) return bad;

@@ -19,7 +19,7 @@
 ///
 /// **Rows.** Keys and values are bytes, not text: they contain zeros, and are never empty. Keys
 /// have at most 8 bytes, and are ordered as by `memcmp`; a prefix comes before a longer key. A
-/// value has at most 64 MiB and 32 bytes. The database, or its table, holds only these rows.
+/// value has at most 64 MiB + 32 bytes. The database, or its table, holds only these rows.
 ///
 /// **`open`** is called once for each object, before any other call. `directory` exists, and has
 /// only this database's files. A restore renames it, so do not store the path. If a database is

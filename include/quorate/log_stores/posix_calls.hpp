@@ -8,6 +8,9 @@
 #include <cerrno>
 #include <cstddef>
 #include <cstdint>
+#ifdef __linux__
+#include <sys/vfs.h>
+#endif
 
 /// The calls of POSIX that do less on macOS than their names say. These give -1 and set errno as
 /// those do.
@@ -48,6 +51,11 @@ constexpr bool is_local_disk(std::uint32_t type) {
     constexpr std::uint32_t xfs = 0x58465342;
     constexpr std::uint32_t btrfs = 0x9123683E;
     return type == ext4 || type == xfs || type == btrfs;
+}
+inline bool is_on_local_disk(int descriptor) {
+    struct ::statfs found {};
+    return ::fstatfs(descriptor, &found) == 0 &&
+           is_local_disk(static_cast<std::uint32_t>(found.f_type));
 }
 #endif
 

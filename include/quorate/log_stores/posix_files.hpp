@@ -38,7 +38,6 @@
 
 #ifdef __linux__
 #include <sys/mman.h>
-#include <sys/vfs.h>
 #endif
 
 // Hides macros of other libraries from this header.
@@ -126,16 +125,21 @@ public:
     failure read(file const& f, std::uint64_t offset, std::span<std::byte> into, std::size_t& got);
     failure sync(file& f);
 #ifdef __linux__
+    /// Whether the next two functions work. Some sandboxes refuse them, and some file systems, such
+    /// as ZFS, ignore them.
+    static bool can_write_back(file const& f) {
+        return posix::is_on_local_disk(f.descriptor()) &&
+               ::sync_file_range(f.descriptor(), 0, 0, 0) == 0;
+    }
     /// Writes this range of the file to the device, and waits for that, without making it durable.
     /// A failure is final, like that of `sync`, which would not report it again.
     failure write_back(file& f, std::uint64_t offset, std::uint64_t size) {
         constexpr unsigned how =
             SYNC_FILE_RANGE_WAIT_BEFORE | SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER;
         if (::sync_file_range(f.descriptor(), static_cast<std::int64_t>(offset),
-                              static_cast<std::int64_t>(size), how) == 0)
-            return {};
-        // Some sandboxes lack the call; `sync` then writes everything.
-        return errno == ENOSYS || errno == EPERM ? failure{} : refused(f.path(), "sync", errno);
+                              static_cast<std::int64_t>(size), how) != 0)
+            return refused(f.path(), "sync", errno);
+        return {};
     }
     /// Starts to write this range to the device. A later `write_back` or `sync` reports a failure.
     void start_write_back(file& f, std::uint64_t offset, std::uint64_t size) {
@@ -219,11 +223,7 @@ private:
         return nullptr;
     }
     /// Other file systems, FUSE for one, may complete a direct write without syncing it.
-    static bool syncs_direct_writes(int descriptor) {
-        struct ::statfs found {};
-        if (::fstatfs(descriptor, &found) != 0) return false;
-        return posix::is_local_disk(static_cast<std::uint32_t>(found.f_type));
-    }
+    static bool syncs_direct_writes(int descriptor) { return posix::is_on_local_disk(descriptor); }
     /// Opens this writer's descriptor, if the system proves that writes to it are durable
     /// (rule: durability-is-proven). O_DSYNC cannot be added to a descriptor that is open.
     bool open_direct(file& f) {

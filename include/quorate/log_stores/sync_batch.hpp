@@ -12,7 +12,6 @@
 
 #ifdef __linux__
 #include <sys/utsname.h>
-#include <sys/vfs.h>
 #include <unistd.h>
 #include <cerrno>
 #include <cstdint>
@@ -77,14 +76,11 @@ private:
     /// Before Linux 5.8, syncfs hid failed writes. FUSE and network file systems may ignore it.
     bool can_sync_file_system() const {
         struct ::utsname system {};
-        struct ::statfs found {};
-        if (::uname(&system) != 0 || ::fstatfs(files_.front().descriptor(), &found) != 0)
-            return false;
+        if (::uname(&system) != 0) return false;
         char* rest = nullptr;
         std::pair<long, long> version{std::strtol(system.release, &rest, 10), 0};
         if (*rest == '.') version.second = std::strtol(rest + 1, nullptr, 10);
-        return std::pair{5L, 8L} <= version &&
-               posix::is_local_disk(static_cast<std::uint32_t>(found.f_type));
+        return std::pair{5L, 8L} <= version && posix::is_on_local_disk(files_.front().descriptor());
     }
     /// It reports the errors since its descriptor was opened, so it gets that of the first file.
     failure sync_file_system() const {

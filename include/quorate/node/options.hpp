@@ -56,8 +56,8 @@ struct node_options {
     typename options_of<typename Policies::log_store>::type store;
     /// Of snapshots in files, the directory is `snapshots` in that of the log unless you say
     /// otherwise. Each node needs its own. If the log has no directory, the node's records are
-    /// there too. Without either directory, snapshots stay in memory, and the start fails with
-    /// option_invalid unless the log is a `log_stores::volatile_log`.
+    /// there too. Without either directory, the default store keeps snapshots in memory, and the
+    /// start fails with option_invalid unless the log is a `log_stores::volatile_log`.
     typename options_of<typename Policies::snapshot_store>::type snapshots{};
     typename options_of<typename Policies::transport>::type transport;
     typename Policies::clock clock{};
@@ -68,7 +68,7 @@ struct node_options {
     /// should have at least two threads: with one, the log waits while a snapshot is saved. Stop
     /// the pool before you destroy the context of the node's executor.
     ///
-    /// By default, the node's executor does this work, except that the node starts a thread for
+    /// By default, the node's executor does this work, except that the node starts threads for
     /// the work on snapshots that calls none of your functions (doc/options.md).
     std::optional<typename Policies::blocking_executor> disk{};
     /// Where the state machine runs: `apply` and queries, one at a time and in order. Give an

@@ -22,6 +22,7 @@
 #include <quorate/snapshot_stores/file_source.hpp>
 #include <quorate/snapshot_stores/linked_ranges.hpp>
 #include <quorate/types.hpp>
+#include <quorate/work_progress.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -92,13 +93,23 @@ public:
                            : put(layout_.place_of(c.number), front.view(), c.bytes);
         return end_chunk(c);
     }
-    /// Leaves all waiting for the disk to `seal`, if the system can write back a file in pieces.
-    /// Call it before the first `write`.
-    void postpone_syncs() { is_postponing_ = can_write_back && !linking_; }
+    /// Lets `write` fill only the page cache, if the system can write back a file in pieces. Call
+    /// `write_back` after the last `write` then, or `seal` would hold up a log on the same disk.
+    void postpone_syncs() { pacing_ = pacing::postponed; }
     /// Lets the device write each piece while the next one is prepared, and leaves the sync to
-    /// `seal`, if the system can. Two pieces may then be ahead of a log on the same disk. Call it
-    /// before the first `write`, in place of `postpone_syncs`.
-    void overlap_writes() { is_overlapping_ = can_overlap && !linking_; }
+    /// `seal`, if the system can. Two pieces may then be ahead of a log on the same disk.
+    void overlap_writes() { pacing_ = pacing::overlapped; }
+    /// Writes the postponed pieces to the device, one at a time. Each counts as one byte of
+    /// `progress`, which can also end the call.
+    failure write_back([[maybe_unused]] work_progress& progress) {
+        if constexpr (has_write_back)
+            while (!failed_ && pacing_ == pacing::postponed &&
+                   2 * unsynced_bytes_max <= unsynced_) {
+                failed_ = progress.pass(1);
+                if (!failed_) failed_ = files_.write_back(file_, take_piece(), unsynced_bytes_max);
+            }
+        return failed_;
+    }
     /// Lets `link_range` reuse the checksums of this snapshot, which must be in the same store.
     void reuse_from(snapshot_id const& previous) {
         if (linking_) linking_->reuse_from(*this, previous);
@@ -166,10 +177,6 @@ public:
         if (failed_) return failed_;
         encode_foot(foot, order_.digest());
         failed_ = put(layout_.foot_of(order_.digest()) - ranges_.bytes(), foot.view(), {});
-        if constexpr (can_write_back)
-            for (std::uint64_t at = 0; !failed_ && is_postponing_ && unsynced_bytes_max < unsynced_;
-                 at += unsynced_bytes_max, unsynced_ -= unsynced_bytes_max)
-                failed_ = files_.write_back(file_, at, unsynced_bytes_max);
         if (!failed_) failed_ = sync();
         return failed_;
     }
@@ -180,27 +187,39 @@ private:
     template <class, auto, auto>
     friend class range_writer;
 
-    static constexpr bool can_write_back =
-        requires(Files& files, typename Files::file& f) { files.write_back(f, 0, 0); };
-    static constexpr bool can_overlap =
-        requires(Files& files, typename Files::file& f) { files.start_write_back(f, 0, 0); };
+    /// What happens when a piece of `unsynced_bytes_max` is full.
+    enum class pacing : std::uint8_t { synced, postponed, overlapped };
+    static constexpr bool has_write_back = requires(Files& files, typename Files::file& f) {
+        files.can_write_back(f);
+        files.start_write_back(f, 0, 0);
+        files.write_back(f, 0, 0);
+    };
 
     failure end_chunk(snapshot_chunk const& c) {
-        if (!failed_ && !is_postponing_ && unsynced_bytes_max <= unsynced_)
-            failed_ = is_overlapping_ ? start_pieces() : sync();
+        if (!failed_ && unsynced_bytes_max <= unsynced_) failed_ = end_pieces();
         if (!failed_) order_.add(c);
         return failed_;
     }
-    /// Starts to write each complete piece to the device, and waits for the previous one.
-    failure start_pieces() {
-        constexpr auto piece = unsynced_bytes_max;
-        if constexpr (can_overlap)
-            for (; piece <= unsynced_; unsynced_ -= piece, started_ += piece) {
-                files_.start_write_back(file_, started_, piece);
-                if (started_ == 0) continue;
-                if (auto f = files_.write_back(file_, started_ - piece, piece)) return f;
+    failure end_pieces() {
+        if constexpr (has_write_back) {
+            if (pacing_ != pacing::synced && !std::exchange(has_probed_, true) &&
+                (linking_ || !files_.can_write_back(file_)))
+                pacing_ = pacing::synced;
+            while (pacing_ == pacing::overlapped && unsynced_bytes_max <= unsynced_) {
+                auto const at = take_piece();
+                files_.start_write_back(file_, at, unsynced_bytes_max);
+                if (at == 0) continue;
+                if (auto f = files_.write_back(file_, at - unsynced_bytes_max, unsynced_bytes_max))
+                    return f;
             }
-        return {};
+            if (pacing_ != pacing::synced) return {};
+        }
+        return sync();
+    }
+    /// Returns the offset of the oldest piece that has not gone to the device.
+    std::uint64_t take_piece() {
+        unsynced_ -= unsynced_bytes_max;
+        return std::exchange(taken_, taken_ + unsynced_bytes_max);
     }
     writer encoded_head() {
         writer out;
@@ -237,9 +256,9 @@ private:
                                                                                           nullptr};
     typename Files::file range_file_{};  // that is being received
     std::uint64_t unsynced_ = 0;         // bytes
-    std::uint64_t started_ = 0;          // bytes that `start_pieces` has taken from `unsynced_`
-    bool is_postponing_ = false;
-    bool is_overlapping_ = false;
+    std::uint64_t taken_ = 0;            // bytes that `take_piece` has taken from `unsynced_`
+    pacing pacing_ = pacing::synced;
+    bool has_probed_ = false;
     failure failed_;
 };
 

@@ -14,6 +14,7 @@
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <quorate/types.hpp>
+#include <quorate/work_progress.hpp>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -64,6 +65,10 @@ public:
     }
     void postpone_syncs() {
         if (auto* const file = std::get_if<0>(&of_)) file->postpone_syncs();
+    }
+    failure write_back(work_progress& progress) {
+        auto* const file = std::get_if<0>(&of_);
+        return file ? file->write_back(progress) : failure{};
     }
     void overlap_writes() {
         if (auto* const file = std::get_if<0>(&of_)) file->overlap_writes();

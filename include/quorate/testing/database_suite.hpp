@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <filesystem>
+#include <quorate/codecs/utf8_path.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/database_calls.hpp>
@@ -13,6 +15,7 @@
 #include <quorate/testing/file_size_limit.hpp>
 #include <string>
 #include <string_view>
+#include <system_error>
 #include <type_traits>
 #include <utility>
 #include <vector>
@@ -122,7 +125,7 @@ private:
                has_rows("write: must erase a range of 20,000 rows");
     }
     bool takes_a_large_value() {
-        char const* const rule = "write, scan: must handle a value of 64 MiB and 32 bytes";
+        char const* const rule = "write, scan: must handle a value of 64 MiB + 32 bytes";
         string_pairs puts;
         puts.emplace_back(key(0x100), noise(entry_header_size + entry_payload_max));
         return write({}, std::move(puts), rule) && succeeds(db_.open(false), rule) &&
@@ -211,6 +214,9 @@ template <class Make>
 std::vector<std::string> database_suite(Make make, std::string const& directory) {
     using database = std::invoke_result_t<Make&>;
     log_stores::require_database_functions<database>();
+    if (std::error_code ec; !std::filesystem::is_empty(codecs::to_path(directory), ec))
+        return {"database_suite: '" + directory +
+                "' must be an existing, empty directory; the database was not tested"};
     if constexpr (log_stores::ordered_database<database>)
         return database_trial<Make>{make, directory}.run();
     else return {};

@@ -10,7 +10,8 @@
 
 namespace quorate::inline v1::testing {
 
-/// Ends a scenario after a finding, because its next calls would break their preconditions.
+/// Ends a scenario after a finding, because its next calls would break their preconditions. Without
+/// exceptions, that ends the process.
 struct scenario_ended : std::exception {};
 [[noreturn]] inline void end_scenario() { boost::throw_exception(scenario_ended{}); }
 

@@ -195,6 +195,10 @@ BOOST_AUTO_TEST_CASE(a_directory_of_snapshots_serves_one_log) {
     std::filesystem::remove_all(root.path() + "/1");
     other.launch(1);
     BOOST_TEST(other.write(1) == 1);
+
+    other.halt(1);
+    first.launch(1);  // a log with entries is never told to delete what it may need
+    BOOST_TEST(first.stops_with(1, "own directory; if these are this log's snapshots"));
 }
 
 BOOST_AUTO_TEST_SUITE_END()

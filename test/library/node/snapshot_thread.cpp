@@ -13,6 +13,7 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <memory_resource>
 #include <mutex>
 #include <optional>
 #include <quorate.hpp>
@@ -25,7 +26,6 @@
 #include <support/temporary_directory.hpp>
 #include <system_error>
 #include <thread>
-#include <variant>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(node_snapshot_thread)
@@ -65,14 +65,29 @@ struct with_save {
     std::vector<std::uint8_t> bytes;
 };
 
-/// A variant makes the node load each snapshot on trial, which constructs an element.
+/// The trial load constructs an element.
 struct with_initializer {
     struct element {
         bool noted = callers::note();
     };
     using command = std::uint32_t;
-    void apply(std::uint32_t /*size*/) { value.emplace(std::in_place_index<1>, element{true}); }
-    std::optional<std::variant<int, element>> value;
+    static constexpr std::uint64_t trial_load_bytes = 1024;
+    void apply(std::uint32_t /*size*/) { value.emplace(element{true}); }
+    std::optional<element> value;
+};
+
+/// The frozen state is the last owner of the elements of a map that is cleared during a save.
+struct with_destructor {
+    struct element {  // NOLINT(cppcoreguidelines-special-member-functions): it must be an aggregate
+        ~element() { callers::note(); }
+        std::vector<std::uint8_t> bytes;
+    };
+    using command = std::uint32_t;
+    void apply(std::uint32_t size) {
+        if (size == 0) elements = {};
+        else elements[1].bytes.resize(size);
+    }
+    quorate::cow_map<int, element> elements;
 };
 
 struct hooked {
@@ -109,7 +124,9 @@ static_assert(leaves_the_executor<plain>);
 static_assert(leaves_the_executor<quorate::sessions<plain>, plain>);
 static_assert(leaves_the_executor<holder<quorate::cow_map<int, std::string>>>);
 static_assert(leaves_the_executor<holder<quorate::deadlines<int>>>);
+static_assert(leaves_the_executor<with_destructor>);
 static_assert(!leaves_the_executor<with_save>);
+static_assert(!leaves_the_executor<holder<std::pmr::vector<int>>>);
 static_assert(!leaves_the_executor<with_digest>);
 static_assert(!leaves_the_executor<with_freeze>);
 static_assert(!leaves_the_executor<holder<std::map<int, std::vector<hooked>>>>);
@@ -190,7 +207,7 @@ std::size_t count_new(std::set<std::string> const& before) {
 }  // namespace
 
 #ifdef __linux__
-BOOST_FIXTURE_TEST_CASE(fields_are_saved_by_a_thread_that_ends_with_the_node, fixture) {
+BOOST_FIXTURE_TEST_CASE(fields_are_saved_by_threads_that_end_with_the_node, fixture) {
     std::thread{[] {}}.join();  // a sanitizer starts its own thread with the first one
     auto const before = threads();
     lone_node<plain> lone{path};
@@ -204,7 +221,7 @@ BOOST_FIXTURE_TEST_CASE(fields_are_saved_by_a_thread_that_ends_with_the_node, fi
         BOOST_TEST(comes_true([&] { return has_file(state_bytes); }));  // while the context rests
     });
     lone.back_up();
-    BOOST_TEST(count_new(before) == 1U);
+    BOOST_TEST(count_new(before) == 2U);
 
     lone.run([&](auto done) { lone.node.async_stop(done); });
     BOOST_TEST(comes_true([&] { return count_new(before) == 0; }));
@@ -229,6 +246,20 @@ BOOST_FIXTURE_TEST_CASE(the_programs_own_functions_stay_on_its_executor, fixture
     };
     check(lone_node<with_save>{path + "1"});
     check(lone_node<with_initializer>{path + "2"});
+}
+
+BOOST_FIXTURE_TEST_CASE(a_frozen_state_is_destroyed_on_the_executor, fixture) {
+    lone_node<with_destructor> lone{path};
+    callers::threads.clear();
+    for (int steps = 0; steps <= 4; ++steps) {
+        lone.fill();
+        lone.run([&](auto done) {
+            lone.node.async_take_snapshot(done);
+            for (int i = 0; i < steps; ++i) lone.context.run_one();
+            lone.node.async_propose(0U, asio::detached);
+        });
+    }
+    BOOST_TEST((callers::threads == std::set{std::this_thread::get_id()}));
 }
 
 BOOST_FIXTURE_TEST_CASE(a_context_may_be_destroyed_after_any_step_of_a_snapshot, fixture) {

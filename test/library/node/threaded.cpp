@@ -15,6 +15,7 @@
 #include <memory>
 #include <quorate/node/retry.hpp>
 #include <quorate/threaded_node.hpp>
+#include <string_view>
 #include <support/lone_node.hpp>
 #include <support/temporary_directory.hpp>
 #include <utility>
@@ -131,6 +132,10 @@ BOOST_FIXTURE_TEST_CASE(blocking_calls_throw_the_error_of_the_operation, fixture
     BOOST_TEST((error_of([&] { node.read([](counter const&) {}); }) == errc::not_running));
     start(node);
     BOOST_TEST((error_of([&] { node.start({{{1}, "127.0.0.1:0"}}); }) == errc::already_running));
+    BOOST_CHECK_EXCEPTION(
+        node.start({{{1}, "127.0.0.1:0"}}), boost::system::system_error, [](auto const& e) {
+            return std::string_view{e.what()}.starts_with("a node can be started");
+        });
 }
 
 BOOST_FIXTURE_TEST_CASE(a_blocking_call_on_the_nodes_thread_is_refused_and_does_nothing, fixture) {

@@ -50,6 +50,11 @@ struct plain {
     std::map<std::string, std::vector<double>> series;
 };
 static_assert(always_decodes<plain>() && always_decodes<std::set<int>>());
+static_assert(
+    always_decodes<std::set<std::pair<int, std::tuple<std::string, int>>, std::less<>>>());
+static_assert(!always_decodes<std::set<std::pair<int, double>>>());
+static_assert(always_decodes<std::variant<int, color>, true>());
+static_assert(!always_decodes<std::variant<int, hooked>, true>());
 static_assert(!always_decodes<color>() && !always_decodes<std::array<hooked, 1>>());
 
 template <class T>

@@ -29,6 +29,7 @@ struct watched_files : quorate::log_stores::system_files {
         ++seen->syncs;
         return posix_files::sync(f);
     }
+    static bool can_write_back(file const& /*f*/) { return true; }
     failure write_back(file& f, std::uint64_t offset, std::uint64_t size) {
         BOOST_TEST(offset == seen->written_back);
         BOOST_TEST(size <= mib);
@@ -51,6 +52,7 @@ struct fixture {
 
     wal_test::temporary_directory directory;
     calls seen;
+    quorate::work_progress progress;
     store_type store{{directory.path() + "/snapshots", {{}, &seen}}};
     store_type::draft draft;
     quorate::testing::snapshot_sample sample = quorate::testing::make_sample(10, 4ULL * mib, mib);
@@ -69,8 +71,10 @@ BOOST_FIXTURE_TEST_CASE(postponed_syncs_write_back_in_pieces_and_then_sync, fixt
     BOOST_TEST(seen.syncs == 0);
     BOOST_TEST(seen.written_back == 0U);
 
+    BOOST_TEST(!draft.write_back(progress));
+    BOOST_TEST(seen.written_back == 3 * mib);
+    BOOST_TEST(progress.bytes == 3U);
     BOOST_TEST(!store.finish(draft).second);
-    BOOST_TEST(seen.written_back == 4 * mib);
     BOOST_TEST(seen.syncs == 1);
     BOOST_TEST(compare(store, sample) == "");
 }
@@ -80,8 +84,17 @@ BOOST_FIXTURE_TEST_CASE(a_failed_write_back_leaves_no_snapshot, fixture) {
     seen.fails_at = mib;
     draft.postpone_syncs();
     write_all();
+    BOOST_TEST((draft.write_back(progress).code == errc::store_io));
     BOOST_TEST((store.finish(draft).second.code == errc::store_io));
     BOOST_TEST(store.list().empty());
+}
+
+BOOST_FIXTURE_TEST_CASE(a_stop_does_not_wait_for_the_write_back, fixture) {
+    draft.postpone_syncs();
+    write_all();
+    progress.must_end = true;
+    BOOST_TEST((draft.write_back(progress).code == errc::not_running));
+    BOOST_TEST(seen.written_back == 0U);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -27,6 +27,7 @@ struct noting_files : crash_files {
 };
 
 struct overlapping_files : noting_files {
+    bool can_write_back(file const&) const { return is_supported; }
     void start_write_back(file&, std::uint64_t offset, std::uint64_t size) const {
         note("start", offset, size);
     }
@@ -39,6 +40,7 @@ struct overlapping_files : noting_files {
         *calls += call + std::to_string(offset >> 20U) + " ";
     }
     std::optional<std::uint64_t> bad_offset{};
+    bool is_supported = true;
 };
 
 struct with_sample {
@@ -82,6 +84,9 @@ BOOST_FIXTURE_TEST_CASE(a_failed_piece_fails_the_draft_although_a_sync_would_suc
 
 BOOST_FIXTURE_TEST_CASE(files_that_cannot_overlap_sync_each_piece, with_sample) {
     BOOST_TEST(!save(plain, "d/plain", true));
+    BOOST_TEST(calls == "sync sync sync sync ");
+    calls.clear();
+    BOOST_TEST(!save(overlapping_files{plain, {}, false}, "d/refused", true));
     BOOST_TEST(calls == "sync sync sync sync ");
 }
 

@@ -239,8 +239,8 @@ BOOST_AUTO_TEST_CASE(each_mistake_is_named) {
         {flaw::ignores_errors, "write: must report an error"},
 #endif
         {flaw::limits_batches, "write: must accept a batch of 20,000 rows"},
-        {flaw::limits_values, "a value of 64 MiB and 32 bytes"},
-        {flaw::cuts_values, "a value of 64 MiB and 32 bytes"},
+        {flaw::limits_values, "a value of 64 MiB + 32 bytes"},
+        {flaw::cuts_values, "a value of 64 MiB + 32 bytes"},
     };
     for (auto const& [mistake, rule] : mistakes) {
         auto const findings = findings_with(mistake);
@@ -251,8 +251,19 @@ BOOST_AUTO_TEST_CASE(each_mistake_is_named) {
 
 BOOST_AUTO_TEST_CASE(a_constructor_that_throws_is_a_finding) {
     auto const make = []() -> flawed_db { throw std::runtime_error{"no server"}; };
-    auto const findings = quorate::testing::database_suite(make, "unused");
+    wal_test::temporary_directory const directory;
+    auto const findings = quorate::testing::database_suite(make, directory.path());
     BOOST_TEST(findings.at(0).find("(the error was: no server)") != std::string::npos);
+}
+
+BOOST_AUTO_TEST_CASE(a_missing_or_used_directory_is_not_blamed_on_the_database) {
+    auto const make = []() -> flawed_db { throw std::runtime_error{"it must not be made"}; };
+    wal_test::temporary_directory const directory;
+    std::filesystem::create_directory(directory.path() + "/used");
+    for (auto const& path : {directory.path(), directory.path() + "/missing"}) {
+        auto const findings = quorate::testing::database_suite(make, path);
+        BOOST_TEST(findings.at(0).ends_with("the database was not tested"));
+    }
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -157,11 +157,7 @@ public:
         else return {};
     }
     void freeze() { frozen_.take(at_work_.machine()); }
-    failure save(writer& out) {
-        auto bad = driver::save_machine(frozen_.of(at_work_.machine()), out);
-        drop_frozen();
-        return bad;
-    }
+    failure save(writer& out) { return driver::save_machine(frozen_.of(at_work_.machine()), out); }
     void drop_frozen() { frozen_.drop(); }
     failure load(reader& in, std::uint32_t version) {
         if (auto f =
@@ -419,7 +415,11 @@ public:
     }
     /// Destroys the machine. Only the const functions may be called afterwards.
     void destroy() { room_.reset(); }
-    failure save(writer& out) { return call_->save(room_.get(), out); }
+    failure save(writer& out, bool keeps_frozen = false) {
+        auto bad = call_->save(room_.get(), out);
+        if (!keeps_frozen) drop_frozen();
+        return bad;
+    }
     failure load(reader& in, std::uint32_t version) {
         return call_->load(room_.get(), in, version);
     }

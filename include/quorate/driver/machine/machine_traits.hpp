@@ -9,6 +9,7 @@
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/decodable.hpp>
@@ -311,7 +312,7 @@ template <class Machine, class Own>
 constexpr std::uint64_t trial_load_bytes() {
     if constexpr (declares_trial_load<Own>) return Own::trial_load_bytes;
     else if constexpr (loaded_by_library<Machine, Own>)
-        return codecs::always_decodes<Own>() ? 0 : machines::trial_load_bytes_default;
+        return codecs::always_decodes<Own, true>() ? 0 : machines::trial_load_bytes_default;
     else return 0;
 }
 
@@ -339,24 +340,29 @@ auto answer_of() {
     else return std::type_identity<bool>{};
 }
 
-/// Whether a part of `T` has the program's own `encode` or, if `CountsEnums`, its `is_known`.
-template <class T, bool CountsEnums,
+template <class T>
+concept has_own_allocator =
+    !std::is_same_v<typename T::allocator_type, std::allocator<typename T::value_type>>;
+
+/// Whether a part of `T` has the program's own `encode`. With `CountsAll`, its `is_known` and its
+/// allocators count too.
+template <class T, bool CountsAll,
           class Shape = codecs::shape<typename codecs::encoded_as<T>::type>>
 constexpr bool has_own_encoding() {
-    if constexpr (CountsEnums && std::is_enum_v<T>) return codecs::checked_enum<T>;
+    if constexpr (CountsAll && std::is_enum_v<T>) return codecs::checked_enum<T>;
+    else if constexpr (CountsAll && has_own_allocator<T>) return true;
     else
         return Shape::is == codecs::kind::hook || []<class... Part>(codecs::type_list<Part...>) {
-            return (has_own_encoding<Part, CountsEnums>() || ...);
+            return (has_own_encoding<Part, CountsAll>() || ...);
         }(typename Shape::parts{});
 }
 /// The same for the results of a machine, which sessions keep in the state.
-template <class Own, bool CountsEnums>
+template <class Own, bool CountsAll>
 constexpr bool has_own_result_encoding() {
     return []<class... Command>(codecs::type_list<Command...>) {
-        return has_own_encoding<machines::value_of<machines::shared_result_of<Own>>,
-                                CountsEnums>() ||
+        return has_own_encoding<machines::value_of<machines::shared_result_of<Own>>, CountsAll>() ||
                (has_own_encoding<typename decltype(own_result_of<Own, Command>())::type,
-                                 CountsEnums>() ||
+                                 CountsAll>() ||
                 ...);
     }(machines::alternatives_of<typename Own::command>{});
 }
@@ -371,7 +377,7 @@ constexpr bool has_exact_digest() {
     else return !has_own_result_encoding<Own, false>();
 }
 
-/// Whether freezing and saving the state call no function of the program.
+/// Whether saving the state calls no function of the program.
 template <class Machine, class Own>
 constexpr bool is_saved_by_library() {
     if constexpr (!loaded_by_library<Machine, Own> || machines::freezes<Own> ||

@@ -190,9 +190,10 @@ failure load_state(Source& from, Load load, work_progress& progress) {
 /// The same for the machine of a node. `notes` gets what the writer has noticed.
 template <snapshot_stores::chunk_taker Draft>
 failure save(hosted_machine& machine, Draft& to, work_progress& progress,
-             codecs::save_notes* notes = nullptr, save_limit* limit = nullptr) {
+             codecs::save_notes* notes = nullptr, save_limit* limit = nullptr,
+             bool keeps_frozen = false) {
     auto const write = [&](writer& out) {
-        auto bad = machine.save(out);
+        auto bad = machine.save(out, keeps_frozen);
         if (notes) *notes = codecs::field_access::notes(out);
         return bad;
     };

@@ -26,19 +26,34 @@
 
 namespace quorate::inline v1::driver {
 
+/// A draft that can leave its syncs until the end, as `snapshot_stores::file_draft` does.
+template <class Draft>
+concept postponing_draft = requires(Draft& d, work_progress& progress) {
+    d.postpone_syncs();
+    d.write_back(progress);
+};
+
+/// Where a frozen state is written. On the node's executor, another job must sync it. On the node's
+/// own thread, another job must destroy it, which may run destructors of the program.
+enum class saving_place : std::uint8_t { disk, executor, own_thread };
+
 /// Saves the state of this node's machine. What blocks is a job, as in snapshot_receiver. The first
 /// job freezes the state, and the second saves what was frozen while commands are applied. Without
 /// `freeze`, the first writes the state while the machine is paused, and the second makes it
-/// durable while commands are applied. A last job may load the snapshot on trial.
+/// durable while commands are applied. A last job may drop the frozen state, and load the
+/// snapshot on trial.
 template <class Policies>
 class snapshot_maker {
     using store_type = typename Policies::snapshot_store;
     using draft = typename store_type::draft;
 
 public:
-    /// `blocks_node`: a frozen state is written on the node's executor, so another job syncs it.
-    snapshot_maker(snapshot_shelf<Policies>& shelf, bool freezes, bool blocks_node = false)
-        : shelf_{shelf}, freezes_{freezes}, syncs_later_{!freezes || blocks_node} {}
+    snapshot_maker(snapshot_shelf<Policies>& shelf, bool freezes,
+                   saving_place place = saving_place::disk)
+        : shelf_{shelf},
+          freezes_{freezes},
+          syncs_later_{!freezes || place == saving_place::executor},
+          drops_later_{freezes && place == saving_place::own_thread} {}
 
     bool is_busy() const { return job_ != job::none; }
     /// Is a job under way? Between two jobs the maker is busy, and none is.
@@ -52,7 +67,7 @@ public:
     /// Whether the job may call a function that the program wrote for its state machine.
     bool calls_program(hosted_machine const& machine) const {
         if (job_ == job::finish || job_ == job::verify) return false;
-        return job_ == job::trial || !machine.traits().is_saved_by_library ||
+        return job_ != job::save || !machine.traits().is_saved_by_library ||
                (uses_machine() && machine.has_postponed_level());
     }
 
@@ -85,6 +100,7 @@ public:
             damage_ = guarded("the snapshot store", [&] { return read_before(); });
             return;
         }
+        if (job_ == job::review) return review(machine);
         failed_ = guarded("the snapshot store", [&] {
             if (uses_machine()) {
                 // Its snapshot might displace an intact one (rule: damaged-copies-are-replaced).
@@ -95,21 +111,20 @@ public:
                 record_digest(machine.traits(), digest_, head_);
             }
             if (job_ == job::freeze) return timed(clock, [&] { return machine.freeze(); });
-            if (job_ == job::trial) return check_loads(machine);
             return job_ == job::save ? save(machine, clock) : finish(machine);
         });
         if (!failed_) return;
         draft_.reset();
         // The store may have refused to begin. What was frozen may take as much memory as the state
         // at work, so it does not wait for the next snapshot.
-        if (job_ == job::freeze || job_ == job::save) machine.drop_frozen();
+        if (job_ == job::freeze || (job_ == job::save && !drops_later_)) machine.drop_frozen();
     }
     /// True if the snapshot is made, or has failed. Otherwise the next job follows.
     bool end_job() {
         runs_ = false;
         if (!failed_ && job_ == job::freeze) job_ = job::save;
         else if (draft_) job_ = job::finish;
-        else job_ = std::exchange(needs_trial_, false) ? job::trial : job::none;
+        else job_ = needs_trial_ || (drops_later_ && job_ == job::save) ? job::review : job::none;
         return job_ == job::none;
     }
     /// The node stops: the snapshot under way fails soon.
@@ -138,7 +153,7 @@ public:
     std::pair<snapshot_id, failure> take_damage() { return {before_, std::exchange(damage_, {})}; }
 
 private:
-    enum class job : std::uint8_t { none, freeze, save, finish, trial, verify };
+    enum class job : std::uint8_t { none, freeze, save, finish, review, verify };
 
     template <class Call>
     failure timed(hosts_clock clock, Call call) {
@@ -153,9 +168,11 @@ private:
         if (auto f = shelf_.use([&](store_type& s) { return s.begin(head_, to); })) return f;
         if constexpr (linking_draft<draft>)
             if (may_share_files(machine)) to.reuse_from(before_);
-        if constexpr (requires { to.postpone_syncs(); })
+        if constexpr (postponing_draft<draft>)
             if (syncs_later_) to.postpone_syncs();
-        auto const write = [&] { return driver::save(machine, to, saving_, &notes_, &limit_); };
+        auto const write = [&] {
+            return driver::save(machine, to, saving_, &notes_, &limit_, drops_later_);
+        };
         if (auto bad = timed(clock, write)) {
             shelf_.use([&](store_type& s) { s.abandon(to); });
             if (bad.code == errc::store_corrupt && may_share_files(machine))
@@ -165,6 +182,12 @@ private:
         return syncs_later_ ? failure{} : finish(machine);
     }
     failure finish(hosted_machine& machine) {
+        // This takes long, so it does not hold the store's lock.
+        if constexpr (postponing_draft<draft>)
+            if (auto bad = draft_->write_back(saving_)) {
+                shelf_.use([&](store_type& s) { s.abandon(*draft_); });
+                return bad;
+            }
         // Both snapshots may share a file, whose damage must not get valid checksums.
         bool const reads_first = may_share_files(machine);
         if (reads_first) damage_ = read_unless_reused();
@@ -185,6 +208,11 @@ private:
             machine.traits().allows_trial_load &&
             (made_.digest.bytes < machine.traits().trial_load_bytes || notes_.has_invalid);
         return {};
+    }
+    void review(hosted_machine& machine) {
+        if (drops_later_) machine.drop_frozen();
+        if (std::exchange(needs_trial_, false))
+            failed_ = guarded("the snapshot store", [&] { return check_loads(machine); });
     }
     bool may_share_files(hosted_machine const& machine) const {
         return machine.traits().linking && before_.at.index;
@@ -234,6 +262,7 @@ private:
     snapshot_shelf<Policies>& shelf_;
     bool freezes_;
     bool syncs_later_;
+    bool drops_later_;
     bool needs_trial_ = false;
     job job_ = job::none;
     bool runs_ = false;

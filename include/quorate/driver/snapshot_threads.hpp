@@ -1,21 +1,19 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_DRIVER_SNAPSHOT_THREAD_HPP
-#define QUORATE_DRIVER_SNAPSHOT_THREAD_HPP
+#ifndef QUORATE_DRIVER_SNAPSHOT_THREADS_HPP
+#define QUORATE_DRIVER_SNAPSHOT_THREADS_HPP
 
-#include <boost/asio/execution/context.hpp>
 #include <boost/asio/io_context.hpp>
-#include <boost/asio/post.hpp>
-#include <boost/asio/query.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <boost/core/no_exceptions_support.hpp>
 #include <boost/system/system_error.hpp>
 #include <boost/version.hpp>
 #include <concepts>
 #include <memory>
+#include <optional>
+#include <quorate/driver/blocking_job.hpp>
 #include <quorate/node/blocking_executor.hpp>
 #include <quorate/node/policies.hpp>
-#include <utility>
 #if BOOST_VERSION >= 108700
 #include <boost/asio/config.hpp>
 #endif
@@ -47,28 +45,31 @@ inline bool has_locks([[maybe_unused]] boost::asio::io_context& context) {
 #endif
 }
 
-/// The thread on which a node without a `disk` executor saves, syncs and reads its snapshots. It
-/// starts with the first job. Used on the node's strand.
-class snapshot_thread {
+/// The threads on which a node without a `disk` executor works on its snapshots. One saves them,
+/// and the other sends, receives and reads them, so that a transfer does not wait for a save. Each
+/// starts with its first job. Used on the node's strand.
+class snapshot_threads {
 public:
-    /// Starts the thread if necessary. False if `home` has no locks, or the system refuses.
-    bool start(boost::asio::io_context& home) {
-        if (pool_ || !has_locks(home)) return pool_ != nullptr;
-        BOOST_TRY { pool_ = std::make_unique<boost::asio::thread_pool>(1U); }
-        BOOST_CATCH(boost::system::system_error const&) {}
+    /// The thread for this lane. Nothing if `home` has no locks, or if starting a thread throws.
+    std::optional<blocking_executor> start(lane which, boost::asio::io_context& home) {
+        auto& pool = which == lane::save ? saving_ : transferring_;
+        BOOST_TRY {
+            if (!pool && has_locks(home)) pool = std::make_unique<boost::asio::thread_pool>(1U);
+        }
+        BOOST_CATCH(boost::system::system_error const&) { return std::nullopt; }
         BOOST_CATCH_END
-        return pool_ != nullptr;
+        if (!pool) return std::nullopt;
+        return pool->get_executor();
     }
-    /// Call it only after `start` has succeeded.
-    template <class Job>
-    void post(Job job) {
-        boost::asio::post(blocking_executor{pool_->get_executor()}, std::move(job));
+    /// Waits for the running jobs, drops the others, and ends the threads.
+    void end() {
+        saving_.reset();
+        transferring_.reset();
     }
-    /// Waits for the running job, drops the others, and ends the thread.
-    void end() { pool_.reset(); }
 
 private:
-    std::unique_ptr<boost::asio::thread_pool> pool_;
+    std::unique_ptr<boost::asio::thread_pool> saving_;
+    std::unique_ptr<boost::asio::thread_pool> transferring_;
 };
 
 }  // namespace quorate::inline v1::driver
