@@ -3,8 +3,8 @@
 #ifndef QUORATE_THREADED_NODE_HPP
 #define QUORATE_THREADED_NODE_HPP
 
-#include <boost/asio/as_tuple.hpp>
 #include <boost/asio/use_future.hpp>
+#include <boost/config.hpp>
 #include <boost/system/errc.hpp>
 #include <boost/system/system_error.hpp>
 #include <boost/throw_exception.hpp>
@@ -15,7 +15,6 @@
 #include <quorate/node/policies.hpp>
 #include <quorate/node/until.hpp>
 #include <quorate/service/process/context_thread.hpp>
-#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -93,23 +92,27 @@ public:
 
 private:
     /// Refuses before the call starts, so that the command of a refused write is never executed.
-    boost::asio::as_tuple_t<boost::asio::use_future_t<>> future_token() const {
+    boost::asio::use_future_t<> future_token() const {
         if (thread_executor().running_in_this_thread())
             boost::throw_exception(boost::system::system_error{
                 make_error_code(boost::system::errc::resource_deadlock_would_occur),
                 "threaded_node: start, propose and read cannot wait on the node's own thread; call "
                 "async_start, async_propose or async_read there"});
-        return boost::asio::as_tuple(boost::asio::use_future);
+        return {};
     }
     /// The text of Boost's own exception would begin with the general message of the error.
-    template <class... Result>
-    static auto result_of(std::future<std::tuple<error_code, Result...>> future) {
-        auto outcome = future.get();
-        if (auto const& ec = std::get<0>(outcome))
-            boost::throw_exception(message_of(ec) == ec.message()
-                                       ? boost::system::system_error{ec}
-                                       : boost::system::system_error{ec, message_of(ec)});
-        if constexpr (sizeof...(Result) != 0) return std::get<1>(std::move(outcome));
+    template <class Result>
+    static Result result_of(std::future<Result> future) {
+#ifdef BOOST_NO_EXCEPTIONS
+        return future.get();
+#else
+        try {
+            return future.get();
+        } catch (boost::system::system_error const& e) {
+            if (message_of(e.code()) == e.code().message()) throw;
+            throw boost::system::system_error{e.code(), message_of(e.code())};
+        }
+#endif
     }
 };
 

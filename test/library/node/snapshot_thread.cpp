@@ -65,15 +65,15 @@ struct with_save {
     std::vector<std::uint8_t> bytes;
 };
 
-/// The trial load constructs an element.
+struct noting {
+    bool noted = callers::note();
+};
+/// The trial load constructs its value.
 struct with_initializer {
-    struct element {
-        bool noted = callers::note();
-    };
     using command = std::uint32_t;
     static constexpr std::uint64_t trial_load_bytes = 1024;
-    void apply(std::uint32_t /*size*/) { value.emplace(element{true}); }
-    std::optional<element> value;
+    void apply(std::uint32_t /*size*/) { value.emplace(noting{true}); }
+    std::optional<noting> value;
 };
 
 /// The frozen state is the last owner of the elements of a map that is cleared during a save.

@@ -274,15 +274,16 @@ BOOST_AUTO_TEST_CASE(chunks_of_another_state_are_refused) {
 BOOST_AUTO_TEST_CASE(a_container_that_is_too_long_for_its_length_fails_the_save) {
     /// Claims a size, but yields no element, so that the test needs no memory.
     struct claimed : std::deque<int> {
+        explicit claimed(std::size_t size) : length{size} {}
         std::size_t size() const { return length; }
-        std::size_t length = 0;
+        std::size_t length;
     };
     struct state {
         void save(writer& out) const { codecs::write_elements(out, values); }
         claimed values;
     };
     auto const save = [](std::size_t length, bool is_frozen) {
-        state const s{{{}, length}};
+        state const s{claimed{length}};
         codecs::recorder frozen{{}};
         s.save(frozen.out());
         writer out;
