@@ -32,7 +32,8 @@ class log_space {
     static constexpr bool has_limit = log_stores::bounded_log<Store>;
     static constexpr bool measures =
         log_stores::measuring_log<Store> ||
-        (log_stores::measuring_log<Records> && !log_stores::volatile_log<Store>);
+        (log_stores::measuring_log<Records> && !log_stores::volatile_log<Store> &&
+         !log_stores::log_sharer<Store>);
     static constexpr bool shares = requires(Store& store) { store.shared_space(); };
 
 public:
