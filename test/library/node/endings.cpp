@@ -157,7 +157,7 @@ BOOST_AUTO_TEST_CASE(stop_ends_everything_first) {
     c[leader].async_propose(5, late.handler());
     c.settle();
     BOOST_TEST(late.ec == errc::transfer_in_progress);
-    BOOST_TEST(stop.calls == 0);  // it would hand over, but nobody hears it
+    BOOST_TEST(stop.calls == 1);  // it would hand over, but its connections are gone
     c.pass(std::chrono::seconds{2});
     BOOST_TEST(write.ec == errc::outcome_unknown);
     BOOST_TEST((read.ec == errc::not_running || read.ec == errc::leadership_lost));
