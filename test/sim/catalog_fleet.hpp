@@ -154,8 +154,10 @@ public:
         }
         return oracle().violation() + story_;
     }
-    /// The catalog may have a wrong picture of the hosts until a little after this time.
+    /// The catalog may have a wrong picture of the hosts until a little after this time. It may
+    /// also get a new leader, or abandon its orders, and then does not count the earlier moves.
     void disturb(duration lasts = {}) {
+        moving_.clear();
         calm_at_ = std::max(calm_at_, now() + lasts + timeouts(6));
     }
     /// Orders from before a request may still be in flight for as long.
