@@ -28,8 +28,8 @@
 ///   `free_space`, `quota`.
 /// - file policy: `remove_directory`, `next_data`, `page_bytes`, `free_space`, `resolve` with
 ///   `has_moved`, `file::renamed`, `direct_writer` with `keep_locked`, `release_lock`, `has_ended`,
-///   `overlapper`, `use_huge_page` with `huge_page_bytes`, and `can_write_back` with `write_back`
-///   and `start_write_back`.
+///   `overlapper`, `use_huge_page` with `huge_page_bytes`, and `can_write_back` with `write_back`,
+///   `start_write_back` and `sync_range`.
 /// - snapshot store: `chunk_bytes`.
 /// - transport: `watches_peers`, `endpoint::round_trip`.
 /// - clock: `counts_sleep`, `now_with_sleep`.

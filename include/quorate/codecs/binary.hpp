@@ -226,7 +226,7 @@ void read_sequence(reader& in, Sequence& values) {
     values.clear();
     if constexpr (is_own_encoding<T> && std::ranges::contiguous_range<Sequence>) {
         // `resize` writes zeros, which costs little while they stay in the CPU's cache.
-        constexpr std::size_t step = std::max<std::size_t>(2048 / sizeof(T), 1);
+        constexpr std::size_t step = std::max<std::size_t>(8192 / sizeof(T), 1);
         values.reserve(count);
         for (std::size_t at = 0; at < count && in.ok(); at += step) {
             values.resize(std::min(count, at + step));

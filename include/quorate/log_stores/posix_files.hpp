@@ -125,11 +125,22 @@ public:
     failure read(file const& f, std::uint64_t offset, std::span<std::byte> into, std::size_t& got);
     failure sync(file& f);
 #ifdef __linux__
-    /// Whether the next two functions work. Some sandboxes refuse them, and some file systems, such
+    /// Whether the next three functions work. Some sandboxes refuse them, and some file systems, such
     /// as ZFS, ignore them.
     static bool can_write_back(file const& f) {
         return posix::is_on_local_disk(f.descriptor()) &&
                ::sync_file_range(f.descriptor(), 0, 0, 0) == 0;
+    }
+    /// Like `sync`, but only for this range, whose offset is a multiple of the page size.
+    failure sync_range(file& f, std::uint64_t offset, std::size_t size) {
+        // Only msync can do that. It needs a mapping, but touches none of its pages.
+        void* const range = ::mmap(nullptr, size, PROT_READ, MAP_SHARED, f.descriptor(),
+                                   static_cast<::off_t>(offset));
+        if (range == MAP_FAILED) return sync(f);
+        auto bad =
+            ::msync(range, size, MS_SYNC) == 0 ? failure{} : refused(f.path(), "sync", errno);
+        ::munmap(range, size);
+        return bad;
     }
     /// Writes this range of the file to the device, and waits for that, without making it durable.
     /// A failure is final, like that of `sync`, which would not report it again.

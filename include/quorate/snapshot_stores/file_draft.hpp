@@ -99,14 +99,14 @@ public:
     /// Lets the device write each piece while the next one is prepared, and leaves the sync to
     /// `seal`, if the system can. Two pieces may then be ahead of a log on the same disk.
     void overlap_writes() { pacing_ = pacing::overlapped; }
-    /// Writes the postponed pieces to the device, one at a time. Each counts as one byte of
-    /// `progress`, which can also end the call.
+    /// Syncs the postponed pieces, one at a time. Each counts as one byte of `progress`, which can
+    /// also end the call.
     failure write_back([[maybe_unused]] work_progress& progress) {
         if constexpr (has_write_back)
             while (!failed_ && pacing_ == pacing::postponed &&
                    2 * unsynced_bytes_max <= unsynced_) {
                 failed_ = progress.pass(1);
-                if (!failed_) failed_ = files_.write_back(file_, take_piece(), unsynced_bytes_max);
+                if (!failed_) failed_ = files_.sync_range(file_, take_piece(), unsynced_bytes_max);
             }
         return failed_;
     }
@@ -191,6 +191,7 @@ private:
     enum class pacing : std::uint8_t { synced, postponed, overlapped };
     static constexpr bool has_write_back = requires(Files& files, typename Files::file& f) {
         files.can_write_back(f);
+        files.sync_range(f, 0, 0);
         files.start_write_back(f, 0, 0);
         files.write_back(f, 0, 0);
     };

@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <cstddef>
 #include <cstdint>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/snapshot_stores/files.hpp>
@@ -30,12 +31,12 @@ struct watched_files : quorate::log_stores::system_files {
         return posix_files::sync(f);
     }
     static bool can_write_back(file const& /*f*/) { return true; }
-    failure write_back(file& f, std::uint64_t offset, std::uint64_t size) {
+    failure sync_range(file& f, std::uint64_t offset, std::size_t size) {
         BOOST_TEST(offset == seen->written_back);
         BOOST_TEST(size <= mib);
         if (offset == seen->fails_at) return {errc::store_io, "the device has failed"};
         seen->written_back += size;
-        return posix_files::write_back(f, offset, size);
+        return posix_files::sync_range(f, offset, size);
     }
 
     calls* seen = nullptr;

@@ -28,6 +28,7 @@ struct noting_files : crash_files {
 
 struct overlapping_files : noting_files {
     bool can_write_back(file const&) const { return is_supported; }
+    failure sync_range(file& f, std::uint64_t, std::size_t) { return sync(f); }
     void start_write_back(file&, std::uint64_t offset, std::uint64_t size) const {
         note("start", offset, size);
     }
