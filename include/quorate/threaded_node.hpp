@@ -3,8 +3,8 @@
 #ifndef QUORATE_THREADED_NODE_HPP
 #define QUORATE_THREADED_NODE_HPP
 
+#include <boost/asio/redirect_error.hpp>
 #include <boost/asio/use_future.hpp>
-#include <boost/config.hpp>
 #include <boost/system/errc.hpp>
 #include <boost/system/system_error.hpp>
 #include <boost/throw_exception.hpp>
@@ -75,44 +75,43 @@ public:
 
     /// Calls `async_start`, and returns once the node listens. It does not wait for other members.
     start_report start(std::vector<first_member> members) {
-        return result_of(this->async_start(std::move(members), future_token()));
+        error_code ec;
+        return result_of(this->async_start(std::move(members), future_token(ec)), ec);
     }
     /// Calls `async_propose`, and returns the result of `apply`. Before you retry after an
     /// exception, check `outcome_of` its code: the command may still take effect.
     template <class Command = typename Machine::command>
     auto propose(Command&& c) {
-        return result_of(this->async_propose(std::forward<Command>(c), future_token()));
+        error_code ec;
+        return result_of(this->async_propose(std::forward<Command>(c), future_token(ec)), ec);
     }
     /// Calls `async_read`, and returns the result of the query, which has seen every write that was
     /// acknowledged before this call. The query may refer to the caller's local variables.
     template <class Query>
     auto read(Query query) {
-        return result_of(this->async_read(std::move(query), future_token()));
+        error_code ec;
+        return result_of(this->async_read(std::move(query), future_token(ec)), ec);
     }
 
 private:
     /// Refuses before the call starts, so that the command of a refused write is never executed.
-    boost::asio::use_future_t<> future_token() const {
+    boost::asio::redirect_error_t<boost::asio::use_future_t<>> future_token(error_code& ec) const {
         if (thread_executor().running_in_this_thread())
             boost::throw_exception(boost::system::system_error{
                 make_error_code(boost::system::errc::resource_deadlock_would_occur),
                 "threaded_node: start, propose and read cannot wait on the node's own thread; call "
                 "async_start, async_propose or async_read there"});
-        return {};
+        return boost::asio::redirect_error(boost::asio::use_future, ec);
     }
     /// The text of Boost's own exception would begin with the general message of the error.
     template <class Result>
-    static Result result_of(std::future<Result> future) {
-#ifdef BOOST_NO_EXCEPTIONS
+    static Result result_of(std::future<Result> future, error_code const& ec) {
+        future.wait();
+        if (ec)
+            boost::throw_exception(message_of(ec) == ec.message()
+                                       ? boost::system::system_error{ec}
+                                       : boost::system::system_error{ec, message_of(ec)});
         return future.get();
-#else
-        try {
-            return future.get();
-        } catch (boost::system::system_error const& e) {
-            if (message_of(e.code()) == e.code().message()) throw;
-            throw boost::system::system_error{e.code(), message_of(e.code())};
-        }
-#endif
     }
 };
 
