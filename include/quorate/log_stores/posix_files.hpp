@@ -125,8 +125,8 @@ public:
     failure read(file const& f, std::uint64_t offset, std::span<std::byte> into, std::size_t& got);
     failure sync(file& f);
 #ifdef __linux__
-    /// Whether the next three functions work. Some sandboxes refuse them, and some file systems, such
-    /// as ZFS, ignore them.
+    /// Whether the next three functions work. Some sandboxes refuse them, and some file systems,
+    /// such as ZFS, ignore them.
     static bool can_write_back(file const& f) {
         return posix::is_on_local_disk(f.descriptor()) &&
                ::sync_file_range(f.descriptor(), 0, 0, 0) == 0;

@@ -119,7 +119,7 @@ public:
         ballot_ = db_.ballot;
         base_ = log.base.index;
         last_ = taken_last_ = durable_ = log.last;
-        return {std::move(log), {}};
+        return {std::move(log), failure{}};
     }
     void close() {
         use();
