@@ -95,7 +95,11 @@ public:
     }
     /// Lets `write` fill only the page cache, if the system can write back a file in pieces. Call
     /// `write_back` after the last `write` then, or `seal` would hold up a log on the same disk.
-    void postpone_syncs() { pacing_ = pacing::postponed; }
+    /// At most `bytes_max` stay unsynced: the kernel may write them all at once, ahead of that log.
+    void postpone_syncs(std::uint64_t bytes_max = 256U << 20U) {
+        pacing_ = pacing::postponed;
+        postponed_bytes_max_ = std::max(bytes_max, unsynced_bytes_max);
+    }
     /// Lets the device write each piece while the next one is prepared, and leaves the sync to
     /// `seal`, if the system can. Two pieces may then be ahead of a log on the same disk.
     void overlap_writes() { pacing_ = pacing::overlapped; }
@@ -206,6 +210,8 @@ private:
             if (pacing_ != pacing::synced && !std::exchange(has_probed_, true) &&
                 (linking_ || !files_.can_write_back(file_)))
                 pacing_ = pacing::synced;
+            while (pacing_ == pacing::postponed && postponed_bytes_max_ < unsynced_)
+                if (auto f = files_.sync_range(file_, take_piece(), unsynced_bytes_max)) return f;
             while (pacing_ == pacing::overlapped && unsynced_bytes_max <= unsynced_) {
                 auto const at = take_piece();
                 files_.start_write_back(file_, at, unsynced_bytes_max);
@@ -258,6 +264,7 @@ private:
     typename Files::file range_file_{};  // that is being received
     std::uint64_t unsynced_ = 0;         // bytes
     std::uint64_t taken_ = 0;            // bytes that `take_piece` has taken from `unsynced_`
+    std::uint64_t postponed_bytes_max_ = 0;
     pacing pacing_ = pacing::synced;
     bool has_probed_ = false;
     failure failed_;

@@ -80,6 +80,15 @@ BOOST_FIXTURE_TEST_CASE(postponed_syncs_write_back_in_pieces_and_then_sync, fixt
     BOOST_TEST(compare(store, sample) == "");
 }
 
+BOOST_FIXTURE_TEST_CASE(only_so_many_bytes_are_postponed, fixture) {
+    draft.postpone_syncs(3ULL * mib);
+    write_all();
+    BOOST_TEST(seen.written_back == 2 * mib);  // of 4 MiB and the chunks' heads
+    BOOST_TEST(!draft.write_back(progress));
+    BOOST_TEST(!store.finish(draft).second);
+    BOOST_TEST(compare(store, sample) == "");
+}
+
 // The kernel reports the error only once, so the sync would succeed.
 BOOST_FIXTURE_TEST_CASE(a_failed_write_back_leaves_no_snapshot, fixture) {
     seen.fails_at = mib;
