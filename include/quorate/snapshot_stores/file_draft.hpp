@@ -27,6 +27,9 @@
 #include <utility>
 #include <vector>
 
+// Hides macros of other libraries from this header.
+#include <quorate/macros/push.hpp>
+
 namespace quorate::inline v1::snapshot_stores {
 
 template <class Files>
@@ -271,5 +274,7 @@ private:
 };
 
 }  // namespace quorate::inline v1::snapshot_stores
+
+#include <quorate/macros/pop.hpp>
 
 #endif
