@@ -5,22 +5,25 @@
 include_directories(.)
 
 # --- tools ----------------------------------------------------------------------------------------
-add_library(quoratectl_common STATIC EXCLUDE_FROM_ALL quoratectl/common/commands.cpp)  # and kv_ctl
+# kv_ctl uses this too.
+add_library(quoratectl_common STATIC EXCLUDE_FROM_ALL tools/quoratectl/common/commands.cpp)
 quorate_compile(quoratectl_common)
-quorate_program(inspect inspect LINK ${json})
+quorate_program(inspect tools/inspect LINK ${json})
 set_target_properties(inspect PROPERTIES OUTPUT_NAME quorate_inspect)
-quorate_program(quorum_lab quorum_lab)
+quorate_program(quorum_lab tools/quorum_lab)
 set(tools inspect quorum_lab)
 if(NOT WIN32)  # quoratectl uses the terminal of POSIX
-    quorate_program(quoratectl quoratectl/main.cpp LINK quoratectl_common ${json} OpenSSL::SSL)
-    quorate_program(quorate_witness witness LINK quorate::service OpenSSL::SSL)
+    quorate_program(quoratectl tools/quoratectl/main.cpp
+        LINK quoratectl_common ${json} OpenSSL::SSL)
+    quorate_program(quorate_witness tools/witness LINK quorate::service OpenSSL::SSL)
     list(APPEND tools quoratectl quorate_witness)
 endif()
 
 # These are rarely the bottleneck, and would take half as long again to compile with -O3.
-set_source_files_properties(kv_client/main.cpp kv_ctl/main.cpp locks/elect.cpp quoratectl/main.cpp
-    quoratectl/common/commands.cpp shards/server.cpp sqlite/main.cpp stock/client.cpp
-    witness/main.cpp PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
+set_source_files_properties(programs/kv_client/main.cpp programs/kv_ctl/main.cpp
+    programs/locks/elect.cpp programs/sqlite/main.cpp shards/server.cpp stock/client.cpp
+    tools/quoratectl/main.cpp tools/quoratectl/common/commands.cpp tools/witness/main.cpp
+    PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release,RelWithDebInfo>:-O1>")
 
 # Unless the tools were asked for, they are installed only if they were built, so that the library
 # can be installed without a build.
@@ -44,10 +47,10 @@ quorate_program(stock stock/stock.cpp LINK quorate::serve)
 quorate_program(stock2 stock/stock2.cpp LINK quorate::serve)
 quorate_program(outbox outbox LINK quorate::serve)
 quorate_program(stock_client stock/client.cpp LINK quorate::client)
-quorate_program(locks locks/server.cpp LINK quorate::serve)
-quorate_program(locks_elect locks/elect.cpp LINK quorate::client)
+quorate_program(locks programs/locks/server.cpp LINK quorate::serve)
+quorate_program(locks_elect programs/locks/elect.cpp LINK quorate::client)
 quorate_program(shard_server shards/server.cpp WITHOUT_BASE LINK quorate::serve_groups)
-quorate_program(kv_client kv_client LINK ${tls})
+quorate_program(kv_client programs/kv_client LINK ${tls})
 
 # stock with the flags for TLS. Its source differs from stock.cpp in two places.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS stock/stock.cpp)
@@ -59,7 +62,7 @@ quorate_program(stock_tls "${CMAKE_CURRENT_BINARY_DIR}/stock_tls.cpp" EXCLUDE_FR
     LINK quorate::serve_tls)
 
 if(SQLite3_FOUND AND NOT WIN32)
-    quorate_program(sqlite sqlite LINK quorate::serve SQLite3::SQLite3)
+    quorate_program(sqlite programs/sqlite LINK quorate::serve SQLite3::SQLite3)
     quorate_program(sqlite_log sqlite_log/main.cpp sqlite_log/sqlite_db.cpp
         LINK quorate::service SQLite3::SQLite3)
 else()
@@ -67,26 +70,26 @@ else()
 endif()
 
 if(QUORATE_ROCKSDB)
-    quorate_program(large_store large_store/server.cpp WITHOUT_BASE
+    quorate_program(large_store programs/large_store/server.cpp WITHOUT_BASE
         LINK quorate::serve_groups quorate_rocksdb)
-    quorate_program(large_store_client large_store/client.cpp LINK quorate::client)
+    quorate_program(large_store_client programs/large_store/client.cpp LINK quorate::client)
 endif()
 
 add_subdirectory(notes EXCLUDE_FROM_ALL)
 
 if(TARGET quorate_crypt)
-    add_library(kv_engine STATIC kv/engine.cpp)
+    add_library(kv_engine STATIC programs/kv/engine.cpp)
     quorate_compile(kv_engine LINK quorate_node_service ${tls})
     target_compile_definitions(kv_engine PUBLIC QUORATE_SEPARATE_COMPILATION)
-    quorate_program(kv kv/main.cpp LINK kv_engine quorate_node_service ${tls})
-    quorate_program(kv_ctl kv_ctl LINK quoratectl_common ${tls})
+    quorate_program(kv programs/kv/main.cpp LINK kv_engine quorate_node_service ${tls})
+    quorate_program(kv_ctl programs/kv_ctl LINK quoratectl_common ${tls})
     # Most of the work of a key-value server is small allocations. Redis uses this allocator, too.
     find_library(QUORATE_JEMALLOC NAMES jemalloc libjemalloc.so.2)
     if(QUORATE_JEMALLOC AND NOT QUORATE_SANITIZE)
         target_link_libraries(kv PRIVATE "${QUORATE_JEMALLOC}")
     endif()
     if(QUORATE_ROCKSDB)  # the same server, with its values in RocksDB
-        quorate_program(kv_rocksdb kv/main.cpp
+        quorate_program(kv_rocksdb programs/kv/main.cpp
             LINK kv_engine quorate_node_service ${tls} quorate_rocksdb)
     endif()
 else()
@@ -128,9 +131,9 @@ if(LINUX)
 endif()
 quorate_program(tls_cluster tls_cluster LINK OpenSSL::SSL)
 add_subdirectory(grpc_cluster)
-quorate_program(check_history check_history)
+quorate_program(check_history tools/check_history)
 quorate_program(conformance conformance OPTIMIZED)
-quorate_program(simulate simulate ${simulating} LINK quorate_sim)
+quorate_program(simulate tools/simulate ${simulating} LINK quorate_sim)
 quorate_program(own_machine own_machine ${simulating})
 if(simulating)  # with the base, it compiles the engine itself
     target_link_libraries(own_machine PRIVATE quorate_sim)

@@ -30,11 +30,10 @@ endif()
 
 # --- which files are compiled together, if not by folder ------------------------------------------
 # Each unit reads Boost anew, so they are large. test/tools/builds.sh plans 2.6 GB for one.
-quorate_unit(values unit/backups unit/codecs unit/core unit/laws unit/log_stores unit/machines
-    unit/membership unit/observers unit/sim unit/snapshot_stores)
-quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/command_guards.cpp unit/error_category.cpp
-    unit/quorum_kind.cpp unit/term_policy.cpp unit/work_progress.cpp unit/driver unit/node
-    unit/deadlines.cpp unit/timing)
+quorate_unit(values unit/backups unit/codecs unit/core unit/detail unit/laws unit/log_stores
+    unit/machines unit/membership unit/observers unit/sim unit/snapshot_stores)
+quorate_unit(driver unit/clocks.cpp unit/codec.cpp unit/error_category.cpp unit/term_policy.cpp
+    unit/work_progress.cpp unit/driver unit/node unit/deadlines.cpp)
 quorate_unit(network unit/example_kv unit/example_quoratectl unit/json.cpp unit/service
     unit/transports unit/cow_map.cpp)
 quorate_unit(quorums unit/analysis unit/bench unit/example_witness unit/quorums)
@@ -293,8 +292,9 @@ include(released/tests.cmake)
 
 # --- test/run --rest: searches, compiled by g++ with optimization ---------------------------------
 quorate_stage(optimized)
-quorate_suite(simulation 1800 sim EXCEPT ${elsewhere} ${simulating} LINK quorate_sim)
-quorate_suite(leased_fallbacks 1800 LONG sim_long ${simulating})
+quorate_suite(simulation 1800 sim EXCEPT ${elsewhere} sim/leased_fallbacks.cpp ${simulating}
+    LINK quorate_sim)
+quorate_suite(leased_fallbacks 1800 LONG sim/leased_fallbacks.cpp ${simulating})
 quorate_suite(crash 600 library/crash EXCEPT ${elsewhere} OPTIMIZED)
 quorate_suite(cores 300 LONG protocol/cores OPTIMIZED)
 quorate_check(conformance 120 LONG <conformance> SAYS "state machine: problems found

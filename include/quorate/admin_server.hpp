@@ -8,22 +8,22 @@
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/node.hpp>
-#include <quorate/service/admin/make_handle.hpp>
-#include <quorate/service/admin/make_host_handle.hpp>
 #include <quorate/service/admin/options.hpp>
-#include <quorate/service/admin/ports.hpp>
+#include <quorate/service/detail/admin/make_handle.hpp>
+#include <quorate/service/detail/admin/ports.hpp>
+#include <quorate/service/detail/groups/routes/make_host_handle.hpp>
 #include <string>
 #include <utility>
 
 // The port itself. A program may compile it in one file (service/src.hpp).
 #ifndef QUORATE_SEPARATE_SERVICE
-#include <quorate/service/admin/admin_service.hpp>
-#include <quorate/service/admin/metrics_port.hpp>
+#include <quorate/service/detail/admin/admin_service.hpp>
+#include <quorate/service/detail/admin/metrics_port.hpp>
 #endif
 
 // The routes of hosts, which `quorate::serve` does not compile.
 #if !defined(QUORATE_SEPARATE_SERVICE) || defined(QUORATE_SEPARATE_SERVE)
-#include <quorate/service/admin/host_desk.hpp>
+#include <quorate/service/detail/groups/routes/host_desk.hpp>
 #endif
 
 namespace quorate::inline v1 {

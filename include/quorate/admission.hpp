@@ -5,7 +5,7 @@
 
 #include <concepts>
 #include <cstddef>
-#include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/driver/detail/waiters/told_error.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <string>

@@ -5,14 +5,14 @@
 
 #include <concepts>
 #include <memory>
-#include <quorate/driver/calls/engine_access.hpp>
-#include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/detail/calls/engine_access.hpp>
+#include <quorate/driver/detail/calls/initiations.hpp>
 #include <quorate/fwd.hpp>
 #include <quorate/node.hpp>
 #include <quorate/node/autopilot_status.hpp>
-#include <quorate/piloting/node_link.hpp>
+#include <quorate/piloting/detail/node_link.hpp>
+#include <quorate/piloting/detail/shell.hpp>
 #include <quorate/piloting/options.hpp>
-#include <quorate/piloting/shell.hpp>
 #include <quorate/quorums/renaming.hpp>
 #include <type_traits>
 #include <utility>

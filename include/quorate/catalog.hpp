@@ -8,11 +8,11 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <quorate/cataloging/attach.hpp>
+#include <quorate/cataloging/detail/attach.hpp>
+#include <quorate/cataloging/detail/request.hpp>
 #include <quorate/cataloging/options.hpp>
-#include <quorate/cataloging/request.hpp>
 #include <quorate/cataloging/status.hpp>
-#include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/driver/detail/waiters/told_error.hpp>
 #include <quorate/fwd.hpp>
 #include <quorate/host.hpp>
 #include <utility>
@@ -20,7 +20,7 @@
 
 // The catalog's engine. A program may compile it in one file (catalog_src.hpp).
 #ifndef QUORATE_SEPARATE_CATALOG
-#include <quorate/cataloging/shell.hpp>
+#include <quorate/cataloging/detail/shell.hpp>
 #endif
 
 namespace quorate::inline v1 {

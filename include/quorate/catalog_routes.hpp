@@ -4,10 +4,10 @@
 #define QUORATE_CATALOG_ROUTES_HPP
 
 #include <memory>
+#include <quorate/cataloging/detail/request.hpp>
 #include <quorate/cataloging/options.hpp>
-#include <quorate/cataloging/request.hpp>
-#include <quorate/service/catalog/catalog_service.hpp>
-#include <quorate/service/process/client_limit.hpp>
+#include <quorate/service/detail/groups/catalog/catalog_service.hpp>
+#include <quorate/service/detail/process/client_limit.hpp>
 #include <utility>
 
 namespace quorate::inline v1 {

@@ -4,8 +4,8 @@
 #define QUORATE_CATALOG_SRC_HPP
 
 #include <memory>
-#include <quorate/cataloging/shell.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/cataloging/detail/shell.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 
 /// Compiles the catalog of hosts with the default policies, for one file of a program that defines
 /// QUORATE_SEPARATE_CATALOG everywhere. The CMake target `quorate::catalog` does that

@@ -16,26 +16,26 @@
 #include <optional>
 #include <quorate/cluster_time.hpp>
 #include <quorate/codec.hpp>
-#include <quorate/driver/calls/initiations.hpp>
-#include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/driver/detail/calls/initiations.hpp>
+#include <quorate/driver/detail/waiters/told_error.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/machines/detail/tagged_result.hpp>
 #include <quorate/machines/result_types.hpp>
-#include <quorate/machines/tagged_result.hpp>
 #include <quorate/node/position.hpp>
 #include <quorate/node/retry.hpp>
-#include <quorate/service/client/call.hpp>
-#include <quorate/service/client/client_engine.hpp>
-#include <quorate/service/client/initiations.hpp>
 #include <quorate/service/client/options.hpp>
-#include <quorate/service/machine/interface.hpp>
-#include <quorate/service/stream/read_mode.hpp>
+#include <quorate/service/detail/client/call.hpp>
+#include <quorate/service/detail/client/client_engine.hpp>
+#include <quorate/service/detail/client/initiations.hpp>
+#include <quorate/service/detail/machine/interface.hpp>
+#include <quorate/service/detail/stream/read_mode.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 // A program may compile the protocol and the sockets in one file instead (client_src.hpp).
 #ifndef QUORATE_SEPARATE_CLIENT
-#include <quorate/service/client/runner.hpp>
+#include <quorate/service/detail/client/runner.hpp>
 #endif
 
 namespace quorate::inline v1 {
@@ -46,7 +46,8 @@ namespace quorate::inline v1 {
 ///     bool const ok = co_await shop.async_propose(take, use_awaitable);
 ///
 /// It finds the other members, follows the leader, gets past dead and hung servers, and repeats
-/// requests until their deadline. `M` needs only the declarations of service/machine/interface.hpp.
+/// requests until their deadline. `M` needs only the declarations of
+/// service/detail/machine/interface.hpp.
 ///
 /// With QUORATE_SEPARATE_CLIENT, one file compiles the protocol and the connections
 /// (client_src.hpp).

@@ -7,7 +7,7 @@
 /// compiles them once: it includes this header in one file, and defines QUORATE_SEPARATE_CLIENT in
 /// all. The CMake target `quorate::client` does that (doc/client.md). It needs neither OpenSSL nor
 /// Boost.JSON.
-#include <quorate/service/client/runner.hpp>
+#include <quorate/service/detail/client/runner.hpp>
 
 template class quorate::service::basic_client_engine<>;
 

@@ -9,11 +9,11 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/client/options.hpp>
-#include <quorate/service/port/tls_functions.hpp>
-#include <quorate/transports/tls_certificate.hpp>
-#include <quorate/transports/tls_context.hpp>
+#include <quorate/service/detail/port/tls_functions.hpp>
+#include <quorate/transports/detail/tls_certificate.hpp>
+#include <quorate/transports/detail/tls_context.hpp>
+#include <quorate/transports/detail/tls_session.hpp>
 #include <quorate/transports/tls_credentials.hpp>
-#include <quorate/transports/tls_session.hpp>
 #include <string>
 #include <utility>
 #include <vector>

@@ -4,8 +4,8 @@
 #define QUORATE_CLOCK_HPP
 
 #include <concepts>
+#include <quorate/detail/optional_members.hpp>
 #include <quorate/fwd.hpp>
-#include <quorate/optional_members.hpp>
 #include <quorate/time.hpp>
 #include <type_traits>
 

@@ -11,8 +11,8 @@
 #include <initializer_list>
 #include <iterator>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/linked_tree.hpp>
-#include <quorate/codecs/recording.hpp>
+#include <quorate/codecs/detail/linked_tree.hpp>
+#include <quorate/codecs/detail/recording.hpp>
 #include <stdexcept>
 #include <tuple>
 #include <type_traits>

@@ -161,7 +161,7 @@ inline error_code make_error_code(errc e) { return {static_cast<int>(e), error_c
 /// `ec.message()`. `ec.what()` and the exceptions of tokens that throw include that line, too. A
 /// conversion to std::error_code drops it. Thread-safe.
 inline std::string message_of(error_code const& ec) {
-    // See driver/waiters/told_error.hpp.
+    // See driver/detail/waiters/told_error.hpp.
     std::string_view const quoted = ec.location().file_name();
     if (ec.category() != error_category() || quoted.size() < 2 || quoted.front() != '"')
         return ec.message();

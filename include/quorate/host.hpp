@@ -9,10 +9,10 @@
 #include <memory>
 #include <optional>
 #include <quorate/fwd.hpp>
-#include <quorate/hosting/host_calls.hpp>
+#include <quorate/hosting/detail/host_calls.hpp>
+#include <quorate/hosting/detail/replica_node.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/hosting/preferred_leader.hpp>
-#include <quorate/hosting/replica_node.hpp>
 #include <quorate/hosting/status.hpp>
 #include <quorate/node.hpp>
 #include <string>

@@ -4,8 +4,8 @@
 #define QUORATE_HOST_SRC_HPP
 
 #include <quorate/driver/engine.hpp>
-#include <quorate/hosting/hosted_policies.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/hosting/detail/hosted_policies.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 
 #ifdef QUORATE_SEPARATE_HOST
 #include <quorate/backups/group_salvage.hpp>
@@ -15,8 +15,8 @@
 #include <quorate/hosting/group_recovery.hpp>
 #include <quorate/hosting/host_engine.hpp>
 #include <quorate/hosting/lost_groups.hpp>
-#include <quorate/service/admin/make_host_handle.hpp>
-#include <quorate/service/machine/open_host_server.hpp>
+#include <quorate/service/detail/groups/routes/make_host_handle.hpp>
+#include <quorate/service/detail/groups/routes/open_host_server.hpp>
 #endif
 
 /// Compiles all hosts with the default policies, for one file of a program that defines

@@ -6,17 +6,17 @@
 #include <memory>
 #include <quorate/codec.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/service/detail/json/tokens.hpp>
+#include <quorate/service/detail/json/type.hpp>
+#include <quorate/service/detail/json/type_of.hpp>
 #include <quorate/service/json/options.hpp>
-#include <quorate/service/json/tokens.hpp>
-#include <quorate/service/json/type.hpp>
-#include <quorate/service/json/type_of.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
 
 // The parser, the writer and the schemas. A program may compile them in one file (service/src.hpp).
 #ifndef QUORATE_SEPARATE_SERVICE
-#include <quorate/service/json/mapping.hpp>
+#include <quorate/service/detail/json/mapping.hpp>
 #endif
 
 /// Maps the types of the codec to and from JSON, without macros (doc/commands.md). The functions

@@ -6,9 +6,9 @@
 #include <concepts>
 #include <cstdint>
 #include <optional>
+#include <quorate/detail/optional_members.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/optional_members.hpp>
 #include <quorate/space.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>

@@ -5,10 +5,10 @@
 
 #include <concepts>
 #include <cstdint>
+#include <quorate/detail/optional_members.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/fwd.hpp>
-#include <quorate/optional_members.hpp>
 #include <quorate/peer_identity.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>

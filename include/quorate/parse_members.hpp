@@ -8,8 +8,8 @@
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/node/start.hpp>
-#include <quorate/service/text/members.hpp>
-#include <quorate/service/text/text_file.hpp>
+#include <quorate/service/detail/text/members.hpp>
+#include <quorate/service/detail/text/text_file.hpp>
 #include <string>
 #include <vector>
 

@@ -5,7 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <quorate/codecs/added_fields.hpp>
+#include <quorate/codecs/detail/added_fields.hpp>
 #include <quorate/types.hpp>
 #include <string>
 

@@ -10,8 +10,8 @@
 #include <optional>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/optional_members.hpp>
-#include <quorate/quorum_kind.hpp>
+#include <quorate/detail/optional_members.hpp>
+#include <quorate/detail/quorum_kind.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
 #include <string>

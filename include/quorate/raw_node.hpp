@@ -7,18 +7,18 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/quorums/majority.hpp>
-#include <quorate/raw/discovery.hpp>
-#include <quorate/raw/io.hpp>
+#include <quorate/raw/detail/discovery.hpp>
+#include <quorate/raw/detail/io.hpp>
+#include <quorate/raw/detail/protocol.hpp>
+#include <quorate/raw/detail/state_feed.hpp>
 #include <quorate/raw/options.hpp>
-#include <quorate/raw/protocol.hpp>
 #include <quorate/raw/recovery.hpp>
-#include <quorate/raw/state_feed.hpp>
 #include <string>
 #include <utility>
 #include <variant>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::raw {
 
@@ -399,6 +399,6 @@ private:
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,7 +3,7 @@
 #ifndef QUORATE_RIGHT_HPP
 #define QUORATE_RIGHT_HPP
 
-#include <quorate/service/port/right.hpp>
+#include <quorate/service/detail/port/right.hpp>
 
 namespace quorate::inline v1 {
 

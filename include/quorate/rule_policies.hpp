@@ -3,8 +3,8 @@
 #ifndef QUORATE_RULE_POLICIES_HPP
 #define QUORATE_RULE_POLICIES_HPP
 
+#include <quorate/node/detail/rule_maker.hpp>
 #include <quorate/node/policies.hpp>
-#include <quorate/node/rule_maker.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
 #include <quorate/quorums/rule_of.hpp>

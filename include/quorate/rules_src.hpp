@@ -7,7 +7,7 @@
 /// QUORATE_SEPARATE_COMPILATION everywhere. The CMake target `quorate::rules` does that
 /// (doc/compile_time.md).
 #include <quorate/driver/engine.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #include <quorate/rule_policies.hpp>
 
 template class quorate::driver::engine<quorate::rule_policies>;

@@ -6,14 +6,14 @@
 #include <concepts>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/right.hpp>
+#include <quorate/service/detail/process/serve_with.hpp>
 #include <quorate/service/process/serve_options.hpp>
-#include <quorate/service/process/serve_with.hpp>
 #include <type_traits>
 #include <utility>
 
 // The process, for any state machine. A program may compile it in one file (service/serve_src.hpp).
 #ifndef QUORATE_SEPARATE_SERVE
-#include <quorate/service/process/serve_main.hpp>
+#include <quorate/service/detail/process/serve_main.hpp>
 #endif
 // A program has one `main`, so this file may be the one that compiles Boost.JSON.
 #if !defined(QUORATE_SEPARATE_SERVICE) && !defined(QUORATE_SEPARATE_JSON)

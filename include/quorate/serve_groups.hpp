@@ -7,15 +7,15 @@
 #include <optional>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/right.hpp>
+#include <quorate/service/detail/groups/process/program.hpp>
 #include <quorate/service/groups/options.hpp>
-#include <quorate/service/groups/program.hpp>
 #include <type_traits>
 #include <utility>
 
 // The process, for any state machine. A program may compile it in one file
 // (service/groups/src.hpp).
 #ifndef QUORATE_SEPARATE_SERVE_GROUPS
-#include <quorate/service/groups/main.hpp>
+#include <quorate/service/detail/groups/process/main.hpp>
 #endif
 // A program has one `main`, so this file may be the one that compiles Boost.JSON.
 #if !defined(QUORATE_SEPARATE_SERVICE) && !defined(QUORATE_SEPARATE_JSON)

@@ -9,34 +9,34 @@
 #include <boost/throw_exception.hpp>
 #include <concepts>
 #include <memory>
-#include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/detail/calls/operation.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/fwd.hpp>
 #include <quorate/node.hpp>
 #include <quorate/right.hpp>
+#include <quorate/service/detail/machine/port_openers.hpp>
+#include <quorate/service/detail/machine/table_of.hpp>
 #include <quorate/service/machine/options.hpp>
-#include <quorate/service/machine/port_openers.hpp>
-#include <quorate/service/machine/table_of.hpp>
 #include <string>
 #include <utility>
 
 // What connects the port to a node or a host. host_src.hpp compiles it for hosts with the default
 // policies, and a file that serves only those may leave it out (doc/compile_time.md).
 #if !defined(QUORATE_SEPARATE_HOST) || !defined(QUORATE_SEPARATE_HOST_SERVER)
-#include <quorate/service/machine/open_host_server.hpp>
-#include <quorate/service/machine/open_server.hpp>
+#include <quorate/service/detail/groups/routes/open_host_server.hpp>
+#include <quorate/service/detail/machine/open_server.hpp>
 #endif
 
 // The port itself. A program may compile it in one file (service/src.hpp).
 #ifndef QUORATE_SEPARATE_SERVICE
-#include <quorate/service/machine/machine_service.hpp>
-#include <quorate/service/machine/open_server.hpp>
+#include <quorate/service/detail/machine/machine_service.hpp>
+#include <quorate/service/detail/machine/open_server.hpp>
 #endif
 
 // The routes of hosts, which `quorate::serve` does not compile.
 #if !defined(QUORATE_SEPARATE_SERVICE) || defined(QUORATE_SEPARATE_SERVE)
-#include <quorate/service/machine/host_port.hpp>
+#include <quorate/service/detail/groups/routes/host_port.hpp>
 #endif
 
 namespace quorate::inline v1 {

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <cstring>
 #include <new>
-#include <quorate/codecs/block_cache.hpp>
+#include <quorate/detail/block_cache.hpp>
 #include <span>
 #include <utility>
 

@@ -8,17 +8,17 @@
 #include <filesystem>
 #include <optional>
 #include <quorate/codecs/reader.hpp>
-#include <quorate/log_stores/file_stamp.hpp>
+#include <quorate/detail/optional_members.hpp>
+#include <quorate/log_stores/detail/file_stamp.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/machines/adapted.hpp>
-#include <quorate/machines/staged_folder.hpp>
-#include <quorate/optional_members.hpp>
-#include <quorate/snapshot_stores/range_writer.hpp>
+#include <quorate/machines/detail/staged_folder.hpp>
+#include <quorate/snapshot_stores/detail/range_writer.hpp>
 #include <quorate/state_machine.hpp>
 #include <string>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -129,6 +129,6 @@ struct folder_state {
 
 }  // namespace quorate::inline v1::machines
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,9 @@
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/detail/optional_members.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/optional_members.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <string>

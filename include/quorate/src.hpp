@@ -6,7 +6,7 @@
 /// The engine of all nodes with the default policies, for one file of a program that defines
 /// QUORATE_SEPARATE_COMPILATION everywhere (doc/compile_time.md).
 #include <quorate/driver/engine.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #include <quorate/node/policies.hpp>
 
 template class quorate::driver::engine<quorate::default_policies>;

@@ -9,11 +9,11 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/context.hpp>
+#include <quorate/detail/optional_members.hpp>
 #include <quorate/fwd.hpp>
-#include <quorate/machines/check_types.hpp>
-#include <quorate/machines/markers.hpp>
+#include <quorate/machines/detail/check_types.hpp>
+#include <quorate/machines/detail/markers.hpp>
 #include <quorate/machines/result_types.hpp>
-#include <quorate/optional_members.hpp>
 #include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
 #include <span>

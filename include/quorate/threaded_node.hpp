@@ -12,9 +12,9 @@
 #include <quorate/error_category.hpp>
 #include <quorate/fwd.hpp>
 #include <quorate/node.hpp>
+#include <quorate/node/detail/context_thread.hpp>
 #include <quorate/node/policies.hpp>
 #include <quorate/node/until.hpp>
-#include <quorate/service/process/context_thread.hpp>
 #include <utility>
 #include <vector>
 

@@ -6,7 +6,7 @@
 #include <chrono>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::clocks {
 
@@ -52,6 +52,6 @@ constexpr instant saturating_add(instant at, duration span) {
 
 }  // namespace quorate::inline v1::clocks
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

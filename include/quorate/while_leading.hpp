@@ -7,11 +7,11 @@
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <memory>
-#include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/detail/calls/operation.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/node.hpp>
+#include <quorate/node/detail/leader_supervisor.hpp>
 #include <quorate/node/office.hpp>
-#include <quorate/service/process/leader_supervisor.hpp>
 #include <type_traits>
 #include <utility>
 

@@ -4,11 +4,11 @@
 #define QUORATE_WITH_TIME_HPP
 
 #include <quorate/cluster_time.hpp>
-#include <quorate/codecs/contents.hpp>
+#include <quorate/codecs/detail/contents.hpp>
 #include <quorate/context.hpp>
-#include <quorate/machines/markers.hpp>
-#include <quorate/timing/machine_clock.hpp>
-#include <quorate/timing/timed_access.hpp>
+#include <quorate/machines/detail/markers.hpp>
+#include <quorate/machines/detail/time/machine_clock.hpp>
+#include <quorate/machines/detail/time/timed_access.hpp>
 
 namespace quorate::inline v1 {
 

@@ -4,12 +4,12 @@
 #define QUORATE_WITH_TLS_HPP
 
 #include <memory>
-#include <quorate/service/port/any_tls.hpp>
-#include <quorate/service/port/tls_functions.hpp>
-#include <quorate/transports/tls_certificate.hpp>
+#include <quorate/service/detail/port/any_tls.hpp>
+#include <quorate/service/detail/port/tls_functions.hpp>
+#include <quorate/transports/detail/tls_certificate.hpp>
+#include <quorate/transports/detail/tls_session.hpp>
+#include <quorate/transports/detail/tls_watch.hpp>
 #include <quorate/transports/tls_credentials.hpp>
-#include <quorate/transports/tls_session.hpp>
-#include <quorate/transports/tls_watch.hpp>
 #include <span>
 #include <string>
 #include <utility>

@@ -13,8 +13,8 @@
 #include <cstdint>
 #include <cstdlib>
 #include <deque>
-#include <quorate/transports/address.hpp>
-#include <quorate/transports/tcp_socket.hpp>
+#include <quorate/transports/detail/address.hpp>
+#include <quorate/transports/detail/tcp_socket.hpp>
 #include <string>
 #include <vector>
 #include "measure.hpp"

@@ -11,7 +11,7 @@
 #include <cstdio>
 #include <iomanip>
 #include <iostream>
-#include <quorate/quorums/commit_index.hpp>
+#include <quorate/quorums/detail/commit_index.hpp>
 #include <quorate/quorums/hierarchical.hpp>
 #include <quorate/quorums/joint.hpp>
 #include <quorate/quorums/majority.hpp>

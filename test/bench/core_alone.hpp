@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <deque>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/raft.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <vector>
 #include "measure.hpp"

@@ -10,7 +10,7 @@
 #include <chrono>
 #include <cstddef>
 #include <future>
-#include <quorate/log_stores/linux_uring.hpp>
+#include <quorate/log_stores/detail/linux_uring.hpp>
 #include <string>
 #include <thread>
 #include <vector>

@@ -1,9 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// How long one command of example/kv takes on a store of 1 GiB, and how long while a second thread
-// saves that store. Other programs interrupt both, which counts in the time that has passed, but
-// not in that of the processor.
+// How long one command of example/programs/kv takes on a store of 1 GiB, and how long while a
+// second thread saves that store. Other programs interrupt both, which counts in the time that has
+// passed, but not in that of the processor.
 #include <time.h>
 #include <algorithm>
 #include <atomic>
@@ -11,7 +11,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
-#include <kv/store.hpp>
+#include <programs/kv/store.hpp>
 #include <random>
 #include <string>
 #include <thread>

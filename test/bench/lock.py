@@ -1,1 +1,1 @@
-../../example/locks/lock.py
+../../example/programs/locks/lock.py

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Compares the locks of example/locks with those of an earlier release and of etcd.
+"""Compares the locks of example/programs/locks with those of an earlier release and of etcd.
 
 BIN has the program locks. Each client is a Python process that uses HTTP and JSON, at the leader.
 Each release of quorate gets its own lock.py. Exits with 3 if a figure is out of bounds."""

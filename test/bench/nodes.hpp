@@ -25,7 +25,7 @@
 #include <optional>
 #include <quorate.hpp>
 #include <quorate/log_stores/memory.hpp>
-#include <quorate/quorums/lease.hpp>
+#include <quorate/quorums/detail/lease.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <quorate/threaded_node.hpp>

@@ -1,10 +1,10 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// How long a start takes with a large state: a node with the machine of example/kv, its newest
-// snapshot and 64 MiB of log behind it, beside what no start can save: to read the file, and to
-// make the same state from bytes in memory. And how fast a log is opened. Everything is read from
-// the page cache.
+// How long a start takes with a large state: a node with the machine of example/programs/kv, its
+// newest snapshot and 64 MiB of log behind it, beside what no start can save: to read the file, and
+// to make the same state from bytes in memory. And how fast a log is opened. Everything is read
+// from the page cache.
 #include <malloc.h>
 #include <algorithm>
 #include <array>
@@ -17,10 +17,10 @@
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <kv/store.hpp>
 #include <optional>
+#include <programs/kv/store.hpp>
 #include <quorate.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <string>
 #include <string_view>
 #include <utility>

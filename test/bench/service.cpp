@@ -21,7 +21,7 @@
 #include <cstdio>
 #include <map>
 #include <quorate/client.hpp>
-#include <quorate/service/text/base64.hpp>
+#include <quorate/service/detail/text/base64.hpp>
 #include <stock/stock.hpp>
 #include <string>
 #include <string_view>

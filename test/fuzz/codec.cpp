@@ -13,12 +13,12 @@
 #include <fuzz/input.hpp>
 #include <fuzz/order.hpp>
 #include <fuzz/require.hpp>
-#include <kv/store.hpp>
 #include <memory>
+#include <programs/kv/store.hpp>
 #include <quorate/codec.hpp>
-#include <quorate/core/electors.hpp>
+#include <quorate/core/detail/electors.hpp>
 #include <quorate/membership/configuration.hpp>
-#include <quorate/quorums/answers.hpp>
+#include <quorate/quorums/detail/answers.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>

@@ -6,8 +6,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <fstream>
-#include <quorate/service/process/complete_options.hpp>
-#include <quorate/service/process/serve_flags.hpp>
+#include <quorate/service/detail/flags/complete_options.hpp>
+#include <quorate/service/detail/flags/serve_flags.hpp>
 #include <sstream>
 #include <string>
 #include <support/temporary_directory.hpp>

@@ -20,12 +20,12 @@
 #include <optional>
 #include <protocol/laws/changes.hpp>
 #include <protocol/laws/cores.hpp>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/raft.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
-#include <quorate/testing/laws/commits.hpp>
-#include <quorate/testing/laws/configurations.hpp>
+#include <quorate/testing/detail/laws/commits.hpp>
+#include <quorate/testing/detail/laws/configurations.hpp>
 #include <utility>
 #include <variant>
 #include <vector>

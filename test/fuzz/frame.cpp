@@ -15,8 +15,8 @@
 #include <cstring>
 #include <fuzz/input.hpp>
 #include <fuzz/require.hpp>
-#include <quorate/transports/frame.hpp>
-#include <quorate/transports/joining_reader.hpp>
+#include <quorate/transports/detail/frame.hpp>
+#include <quorate/transports/detail/joining_reader.hpp>
 #include <utility>
 #include <variant>
 #include <vector>

@@ -16,7 +16,7 @@
 #include <fuzz/introductions.hpp>
 #include <fuzz/require.hpp>
 #include <quorate/codecs/crc32c.hpp>
-#include <quorate/transports/handshake.hpp>
+#include <quorate/transports/detail/handshake.hpp>
 #include <vector>
 
 using namespace quorate;

@@ -11,8 +11,8 @@
 #include <cstdint>
 #include <fuzz/input.hpp>
 #include <fuzz/require.hpp>
-#include <quorate/hosting/journal.hpp>
-#include <quorate/hosting/records.hpp>
+#include <quorate/hosting/detail/journal.hpp>
+#include <quorate/hosting/detail/records.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <support/journal_rig.hpp>
 #include <variant>

@@ -9,7 +9,7 @@
 #include <fuzz/require.hpp>
 #include <map>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/hosting/group_sessions.hpp>
+#include <quorate/hosting/detail/group_sessions.hpp>
 #include <string>
 #include <support/other_hosts.hpp>
 #include <utility>

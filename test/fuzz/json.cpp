@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <fuzz/require.hpp>
 #include <quorate/json.hpp>
-#include <quorate/service/text/escape.hpp>
+#include <quorate/service/detail/text/escape.hpp>
 #include <string_view>
 #include <support/json_samples.hpp>
 

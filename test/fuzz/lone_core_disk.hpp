@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <fuzz/require.hpp>
 #include <protocol/model/disk.hpp>
-#include <quorate/core/effects.hpp>
+#include <quorate/core/detail/effects.hpp>
 #include <quorate/types.hpp>
 #include <variant>
 #include <vector>

@@ -12,10 +12,10 @@
 #include <optional>
 #include <protocol/laws/commits.hpp>
 #include <protocol/laws/cores.hpp>
-#include <quorate/core/electors.hpp>
-#include <quorate/core/raft.hpp>
-#include <quorate/testing/laws/leaders.hpp>
-#include <quorate/testing/laws/promises.hpp>
+#include <quorate/core/detail/electors.hpp>
+#include <quorate/core/detail/raft.hpp>
+#include <quorate/testing/detail/laws/leaders.hpp>
+#include <quorate/testing/detail/laws/promises.hpp>
 #include <utility>
 #include <variant>
 #include <vector>

@@ -18,8 +18,8 @@
 #include <fuzz/tapped_cluster.hpp>
 #include <fuzz/wal_files.hpp>
 #include <iostream>
-#include <kv/protocol/resp.hpp>
 #include <map>
+#include <programs/kv/protocol/resp.hpp>
 #include <quorate/codec.hpp>
 #include <quorate/json.hpp>
 #include <quorate/log_stores/wal.hpp>
@@ -29,7 +29,7 @@
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/quorums/weighted.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <string>
 #include <string_view>
 #include <support/journal_rig.hpp>

@@ -20,7 +20,7 @@
 #include <map>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <string>
 #include <utility>
 #include <vector>

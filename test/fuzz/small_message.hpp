@@ -11,7 +11,7 @@
 #include <limits>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/message.hpp>
-#include <quorate/transports/wire.hpp>
+#include <quorate/transports/detail/wire.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 #include <variant>

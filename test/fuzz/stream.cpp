@@ -13,8 +13,8 @@
 #include <cstdint>
 #include <fuzz/input.hpp>
 #include <fuzz/require.hpp>
-#include <quorate/service/machine/table_of.hpp>
-#include <quorate/service/stream/conversation.hpp>
+#include <quorate/service/detail/machine/table_of.hpp>
+#include <quorate/service/detail/stream/conversation.hpp>
 #include <set>
 #include <stdexcept>
 #include <string>

@@ -8,8 +8,8 @@
 #include <boost/asio/io_context.hpp>
 #include <chrono>
 #include <cstdint>
-#include <kv/store.hpp>
 #include <optional>
+#include <programs/kv/store.hpp>
 #include <quorate/clocks/manual.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/node.hpp>
@@ -18,7 +18,7 @@
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/transports/handshake.hpp>
+#include <quorate/transports/detail/handshake.hpp>
 #include <quorate/transports/in_process.hpp>
 #include <string>
 #include <utility>

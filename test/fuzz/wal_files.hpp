@@ -12,9 +12,9 @@
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/entry.hpp>
-#include <quorate/log_stores/record_format.hpp>
-#include <quorate/log_stores/recovery.hpp>
-#include <quorate/log_stores/segment.hpp>
+#include <quorate/log_stores/detail/record_format.hpp>
+#include <quorate/log_stores/detail/recovery.hpp>
+#include <quorate/log_stores/detail/segment.hpp>
 #include <string>
 #include <utility>
 #include <vector>

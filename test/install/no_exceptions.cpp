@@ -6,7 +6,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/raft.hpp>
 #include <quorate/quorums/intersection.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/weighted.hpp>

@@ -64,12 +64,13 @@ set(sockets library/net/dead_ways.cpp library/net/http_port.cpp library/net/name
     unit/service/http/conversation.cpp unit/service/http/eviction.cpp unit/service/port/access.cpp
     unit/service/port/exposure.cpp unit/service/text/escape.cpp unit/service/machine/routes.cpp
     unit/service/machine/table_of.cpp unit/service/machine/watch_desk.cpp
-    unit/service/machine/watch_schedule.cpp unit/service/process/serve_flags.cpp
+    unit/service/machine/watch_schedule.cpp unit/service/flags/serve_flags.cpp
     unit/service/stream/conversation.cpp unit/json.cpp)
 set(parts library/crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/core/raft.cpp
     unit/core/fallback.cpp unit/core/rest.cpp unit/core/snapshot_progress.cpp
-    unit/core/witness.cpp unit/driver/apply_lag.cpp
-    unit/driver/bootstrapping.cpp unit/driver/dial_list.cpp unit/driver/store_lane.cpp
+    unit/core/witness.cpp unit/driver/machine/apply_lag.cpp
+    unit/driver/start/bootstrapping.cpp unit/driver/peers/dial_list.cpp
+    unit/driver/disk/store_lane.cpp
     unit/driver/snapshots/snapshot_receiver.cpp unit/driver/snapshots/snapshot_schedule.cpp
     unit/driver/snapshots/snapshot_sender.cpp unit/driver/snapshots/snapshot_shelf.cpp
     unit/driver/waiters/open_questions.cpp unit/driver/waiters/waiters.cpp
@@ -82,20 +83,21 @@ set(parts library/crash/snapshots.cpp unit/clocks.cpp unit/core/commit.cpp unit/
     unit/membership/plan.cpp unit/node/retry.cpp unit/node/session.cpp
     unit/machines/session_records.cpp unit/node/session_window.cpp
     unit/service/admin/membership_edit.cpp
-    unit/service/admin/group_removal.cpp unit/service/admin/status_page.cpp
-    unit/service/client/address_book.cpp unit/service/client/outcome.cpp
+    unit/service/groups/routes/group_removal.cpp unit/service/admin/status_page.cpp
+    unit/service/client/address_book.cpp unit/example_quoratectl/outcome.cpp
     unit/service/client/nearby_router.cpp
     unit/service/client/groups.cpp unit/service/client/protocol.cpp unit/service/client/trust.cpp
     unit/transports/accepted_list.cpp unit/transports/frame.cpp unit/transports/handshake.cpp
     unit/transports/route.cpp
-    unit/hosting/links.cpp unit/hosting/wake_budget.cpp unit/timing/contact_clock.cpp
-    unit/timing/machine_clock.cpp unit/timing/stamp_schedule.cpp unit/timing/time_estimate.cpp
-    unit/timing/timekeeper.cpp unit/hosting/group_sessions.cpp unit/hosting/replica_fate.cpp
+    unit/hosting/links.cpp unit/hosting/wake_budget.cpp unit/machines/time/contact_clock.cpp
+    unit/machines/time/machine_clock.cpp unit/machines/time/stamp_schedule.cpp
+    unit/machines/time/time_estimate.cpp
+    unit/machines/time/timekeeper.cpp unit/hosting/group_sessions.cpp unit/hosting/replica_fate.cpp
     unit/codecs/field_filter.cpp unit/driver/machine/applier.cpp unit/machines/adapted.cpp
     unit/machines/staged_folder.cpp unit/testing/machine_forms.cpp)
 set(autopilot unit/driver/automatic_start.cpp unit/piloting/decision.cpp unit/piloting/monitor.cpp
     unit/piloting/pilot.cpp unit/piloting/seat_search.cpp unit/quorums/renaming.cpp
-    unit/driver/cluster_search.cpp)
+    unit/driver/autopilot/cluster_search.cpp)
 set(catalog unit/cataloging/backup.cpp unit/cataloging/creation.cpp unit/cataloging/decision.cpp
     unit/cataloging/records.cpp unit/cataloging/scheduler.cpp unit/cataloging/seat_planner.cpp
     unit/cataloging/survey.cpp unit/cataloging/foreign_hosts.cpp)

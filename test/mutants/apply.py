@@ -22,9 +22,14 @@ HEAD = re.compile(r"(\w+) \((Z\w+|own)\): (\S.*)")
 
 class Edit(typing.NamedTuple):
     mutant: str
-    file: str  # below include/quorate/
+    file: str  # below include/quorate/, unless it begins with example/
     old: str
     new: str
+
+    @property
+    def header(self):
+        """The path in an #include."""
+        return self.file[8:] if self.file.startswith("example/") else "quorate/" + self.file
 
     @property
     def of_statements(self):
@@ -157,9 +162,9 @@ def copies(mutants, headers):
     edits = {}
     for mutant in mutants:
         for edit in mutant.edits:
-            if "quorate/" + edit.file not in headers:
+            if edit.header not in headers:
                 raise Bad("%s: there is no %s" % (mutant.name, edit.file))
-            edits.setdefault("quorate/" + edit.file, []).append(edit)
+            edits.setdefault(edit.header, []).append(edit)
     out.update({path: with_bugs(headers[path], of_it) for path, of_it in edits.items()})
     out["mutants/names.hpp"] = names_header(mutants)
     return out
@@ -178,14 +183,17 @@ def write(folder, texts):
             path.write_text(text)
 
 
-def headers_as_they_stand():
-    return {p.relative_to(INCLUDE).as_posix(): p.read_text() for p in INCLUDE.rglob("*.hpp")}
+def headers_as_they_stand(mutants):
+    """Those of the library, and those of programs that have a mutant."""
+    paths = {p.relative_to(INCLUDE).as_posix(): p for p in INCLUDE.rglob("*.hpp")}
+    paths |= {e.header: ROOT / e.file for m in mutants for e in m.edits if (ROOT / e.file).exists()}
+    return {header: path.read_text() for header, path in paths.items()}
 
 
 def main():
     try:
         mutants = parse(TABLE.read_text())
-        texts = copies(mutants, headers_as_they_stand())
+        texts = copies(mutants, headers_as_they_stand(mutants))
     except Bad as error:
         sys.exit("test/mutants/table.txt: %s" % error)
     if len(sys.argv) == 2:

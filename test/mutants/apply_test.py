@@ -102,7 +102,8 @@ class Refused(unittest.TestCase):
 
 class Table(unittest.TestCase):
     def test_each_bug_has_its_place(self):
-        apply.copies(apply.parse(apply.TABLE.read_text()), apply.headers_as_they_stand())
+        mutants = apply.parse(apply.TABLE.read_text())
+        apply.copies(mutants, apply.headers_as_they_stand(mutants))
 
     def test_each_bug_has_its_row_and_each_row_its_bug(self):
         rows = killers.parse(killers.MATRIX.read_text()).values()

@@ -14,7 +14,7 @@
 
 #define __APPLE__ 1
 #define F_FULLFSYNC 51
-#include <quorate/log_stores/posix_calls.hpp>
+#include <quorate/log_stores/detail/posix_calls.hpp>
 
 namespace {
 

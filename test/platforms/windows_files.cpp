@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
-#include <quorate/log_stores/windows_files.hpp>
+#include <quorate/log_stores/detail/windows_files.hpp>
 #include <string>
 #include <support/temporary_directory.hpp>
 #include <thread>

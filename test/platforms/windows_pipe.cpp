@@ -3,9 +3,9 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <quorate/backups/stream.hpp>
-#include <quorate/log_stores/windows_pipe.hpp>
+#include <quorate/log_stores/detail/windows_pipe.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <thread>
 
 BOOST_AUTO_TEST_SUITE(platforms_windows_pipe)

@@ -10,9 +10,13 @@
 #include <iostream>
 #include <memory>
 #include <quorate/log_stores/rocksdb.hpp>
-#include <quorate/testing/log_facts.hpp>
 #include <random>
 #include <string>
+#if __has_include(<quorate/testing/detail/log_facts.hpp>)
+#include <quorate/testing/detail/log_facts.hpp>
+#else  // its path in the releases
+#include <quorate/testing/log_facts.hpp>
+#endif
 
 namespace {
 

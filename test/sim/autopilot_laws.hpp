@@ -11,7 +11,7 @@
 #include <optional>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/sim/decision_rule.hpp>
+#include <quorate/sim/detail/decision_rule.hpp>
 #include <quorate/term_policy.hpp>
 #include <string>
 #include <support/kinds.hpp>

@@ -9,7 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <string>
 #include <utility>
 #include <vector>

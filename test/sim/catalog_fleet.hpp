@@ -12,9 +12,9 @@
 #include <map>
 #include <optional>
 #include <quorate/catalog.hpp>
-#include <quorate/sim/fleet.hpp>
 #include <set>
 #include <string>
+#include <tools/simulate/fleet.hpp>
 #include <utility>
 #include <vector>
 #include "catalog_laws.hpp"

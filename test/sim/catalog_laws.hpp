@@ -7,9 +7,9 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/codecs/concat.hpp>
-#include <quorate/sim/decision_rule.hpp>
-#include <quorate/sim/network.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/sim/detail/decision_rule.hpp>
+#include <quorate/sim/detail/network.hpp>
 #include <set>
 #include <string>
 #include <vector>

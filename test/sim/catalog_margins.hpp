@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <set>
 #include <string>
 #include <vector>

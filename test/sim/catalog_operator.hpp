@@ -10,9 +10,9 @@
 #include <functional>
 #include <list>
 #include <map>
-#include <quorate/sim/fleet_operator.hpp>
 #include <set>
 #include <string>
+#include <tools/simulate/fleet_operator.hpp>
 #include <utility>
 #include <vector>
 #include "catalog_fleet.hpp"

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
-#include <quorate/sim/strike_effects.hpp>
+#include <quorate/sim/detail/strike_effects.hpp>
 #include <string>
 #include <vector>
 #include "catalog_checks.hpp"

@@ -15,8 +15,8 @@
 #include <map>
 #include <optional>
 #include <quorate/machines/sessions.hpp>
-#include <quorate/service/admin/readiness.hpp>
-#include <quorate/service/client/protocol.hpp>
+#include <quorate/service/detail/admin/readiness.hpp>
+#include <quorate/service/detail/client/protocol.hpp>
 #include <quorate/sim/cluster.hpp>
 #include <set>
 #include <string>

@@ -14,9 +14,9 @@
 #include <optional>
 #include <quorate/backups/take.hpp>
 #include <quorate/host.hpp>
-#include <quorate/sim/fleet_operator.hpp>
 #include <string>
 #include <support/seeds.hpp>
+#include <tools/simulate/fleet_operator.hpp>
 #include <vector>
 #include "simulated_database.hpp"
 

@@ -5,15 +5,15 @@
 // Each one takes half a minute to compile, so a new subject should use one of these.
 
 #include <memory>
-#include <quorate/cataloging/shell.hpp>
+#include <quorate/cataloging/detail/shell.hpp>
 #include <quorate/driver/engine.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/quorums/leased.hpp>
 #include <quorate/quorums/majority.hpp>
-#include <quorate/sim/fleet_policies.hpp>
-#include <quorate/sim/policies.hpp>
+#include <quorate/sim/detail/policies.hpp>
 #include <quorate/term_policy.hpp>
 #include <support/kinds.hpp>
+#include <tools/simulate/fleet_policies.hpp>
 
 template <class Quorum, class Terms>
 using simulated =

@@ -12,7 +12,7 @@
 #include <cstdint>
 #include <memory>
 #include <quorate/autopilot.hpp>
-#include <quorate/sim/simulation.hpp>
+#include <quorate/sim/detail/simulation.hpp>
 #include <string>
 #include <support/seeds.hpp>
 #include <type_traits>

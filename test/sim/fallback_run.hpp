@@ -12,7 +12,7 @@
 #include <optional>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/sim/campaign.hpp>
-#include <quorate/sim/simulation.hpp>
+#include <quorate/sim/detail/simulation.hpp>
 #include <string>
 #include <support/seeds.hpp>
 #include <utility>

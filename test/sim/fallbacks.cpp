@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// Fallbacks under faults. The runs with leases need another engine, and are in test/sim_long.
+// Fallbacks under faults. Those with leases need another engine: see leased_fallbacks.cpp.
 
 #include <boost/test/unit_test.hpp>
 #include <chrono>

@@ -10,8 +10,8 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <quorate/sim/fleet_checks.hpp>
 #include <set>
+#include <tools/simulate/fleet_checks.hpp>
 #include <vector>
 #include "scene.hpp"
 

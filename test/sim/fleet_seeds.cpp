@@ -5,7 +5,7 @@
 
 #include <boost/test/unit_test.hpp>
 #include <quorate/sim/campaign.hpp>
-#include <quorate/sim/fleet_simulation.hpp>
+#include <tools/simulate/fleet_simulation.hpp>
 
 extern template quorate::sim::report quorate::sim::run_fleet<>(replay const&);
 

@@ -15,8 +15,8 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/sim/campaign.hpp>
 #include <quorate/sim/cluster.hpp>
-#include <quorate/sim/cluster_options.hpp>
-#include <quorate/sim/simulation.hpp>
+#include <quorate/sim/detail/cluster_options.hpp>
+#include <quorate/sim/detail/simulation.hpp>
 #include <support/seeds.hpp>
 #include <vector>
 #include "failing_run.hpp"

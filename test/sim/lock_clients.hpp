@@ -8,10 +8,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <locks/lease_timer.hpp>
-#include <locks/locks.hpp>
 #include <map>
 #include <optional>
+#include <programs/locks/lease_timer.hpp>
+#include <programs/locks/locks.hpp>
 #include <quorate/sim/cluster.hpp>
 #include <string>
 #include <utility>
@@ -31,8 +31,9 @@ struct lock_counts {
     }
 };
 
-/// Clients of example/locks in a simulated cluster, and the oracles for what they believe. Each has
-/// a drifting clock, and pauses now and then. Their messages are delayed, lost and duplicated.
+/// Clients of example/programs/locks in a simulated cluster, and the oracles for what they believe.
+/// Each has a drifting clock, and pauses now and then. Their messages are delayed, lost and
+/// duplicated.
 class lock_clients {
     using duration = quorate::duration;
     using instant = quorate::instant;

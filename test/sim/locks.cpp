@@ -1,8 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// Random runs of example/locks. QUORATE_FIRST_SEED and QUORATE_SEEDS select the seeds, of which
-// each case runs a share.
+// Random runs of example/programs/locks. QUORATE_FIRST_SEED and QUORATE_SEEDS select the seeds, of
+// which each case runs a share.
 
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
@@ -12,7 +12,7 @@
 #include <initializer_list>
 #include <iostream>
 #include <limits>
-#include <locks/lease_timer.hpp>
+#include <programs/locks/lease_timer.hpp>
 #include <quorate/service/machine/watch_keys.hpp>
 #include <quorate/sim/campaign.hpp>
 #include <string>

@@ -5,7 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <locks/locks.hpp>
+#include <programs/locks/locks.hpp>
 #include <quorate/sim/random.hpp>
 #include <quorate/sim/subject.hpp>
 #include <string>

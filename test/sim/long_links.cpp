@@ -4,8 +4,8 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/sim/fleet_checks.hpp>
-#include <quorate/sim/fleet_operator.hpp>
+#include <tools/simulate/fleet_checks.hpp>
+#include <tools/simulate/fleet_operator.hpp>
 
 BOOST_AUTO_TEST_SUITE(sim_long_links)
 

@@ -9,11 +9,11 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/sim/cluster.hpp>
-#include <quorate/sim/fleet.hpp>
-#include <quorate/sim/fleet_operator.hpp>
 #include <stdexcept>
 #include <string>
 #include <support/routine.hpp>
+#include <tools/simulate/fleet.hpp>
+#include <tools/simulate/fleet_operator.hpp>
 #include <vector>
 
 namespace quorate_test {

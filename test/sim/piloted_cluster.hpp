@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/detail/configuration_text.hpp>
 #include <set>
 #include <string>
 #include <utility>

@@ -11,7 +11,7 @@
 #include <optional>
 #include <quorate/backups/restore.hpp>
 #include <quorate/backups/take.hpp>
-#include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/detail/configuration_text.hpp>
 #include <string>
 #include <utility>
 #include <vector>

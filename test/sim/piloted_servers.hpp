@@ -11,8 +11,8 @@
 #include <map>
 #include <memory>
 #include <quorate/autopilot.hpp>
-#include <quorate/codecs/concat.hpp>
-#include <quorate/service/admin/readiness.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/service/detail/admin/readiness.hpp>
 #include <quorate/sim/cluster.hpp>
 #include <string>
 #include <utility>

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <cstdlib>
 #include <optional>
-#include <quorate/sim/simulation.hpp>
+#include <quorate/sim/detail/simulation.hpp>
 #include <string>
 #include <support/kinds.hpp>
 #include <support/seeds.hpp>

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// Random seeds: the production node under everything that a plan may draw (sim/strike.hpp).
+// Random seeds: the production node under everything that a plan may draw (sim/detail/strike.hpp).
 // QUORATE_SEEDS=n says how many, QUORATE_RUN=... replays one, as a failure prints it
 // (doc/simulator.md).
 

@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <quorate/driver/lone_survivor.hpp>
-#include <quorate/driver/stage_survival.hpp>
+#include <quorate/driver/detail/recovery/lone_survivor.hpp>
+#include <quorate/driver/detail/recovery/stage_survival.hpp>
 #include <quorate/rule_policies.hpp>
 #include <string>
 #include <vector>

@@ -5,8 +5,8 @@
 
 #include <cstdint>
 #include <map>
-#include <quorate/sim/files.hpp>
-#include <quorate/sim/ledger.hpp>
+#include <quorate/sim/detail/files.hpp>
+#include <quorate/sim/detail/ledger.hpp>
 #include <quorate/state_machine.hpp>
 #include <stdexcept>
 #include <string>

@@ -13,9 +13,9 @@
 #include <memory>
 #include <quorate/backups/take.hpp>
 #include <quorate/catalog.hpp>
-#include <quorate/codecs/concat.hpp>
-#include <quorate/sim/fleet.hpp>
+#include <quorate/detail/concat.hpp>
 #include <string>
+#include <tools/simulate/fleet.hpp>
 #include <utility>
 #include <vector>
 #include "catalog_laws.hpp"

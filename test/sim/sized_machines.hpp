@@ -6,9 +6,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codec.hpp>
-#include <quorate/sim/disk.hpp>
+#include <quorate/sim/detail/disk.hpp>
+#include <quorate/sim/detail/world.hpp>
 #include <quorate/sim/random.hpp>
-#include <quorate/sim/world.hpp>
 #include <quorate/state_machine.hpp>
 #include <string>
 #include <utility>

@@ -12,11 +12,11 @@
 #include <cstdint>
 #include <iterator>
 #include <optional>
-#include <quorate/sim/disk.hpp>
-#include <quorate/sim/files.hpp>
-#include <quorate/sim/world.hpp>
+#include <quorate/sim/detail/disk.hpp>
+#include <quorate/sim/detail/files.hpp>
+#include <quorate/sim/detail/world.hpp>
 #include <quorate/snapshot_stores/files.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <string>
 #include <utility>
 #include <vector>

@@ -12,7 +12,7 @@
 #include <cstdint>
 #include <iomanip>
 #include <iostream>
-#include <quorate/sim/simulation.hpp>
+#include <quorate/sim/detail/simulation.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(sim_speed)

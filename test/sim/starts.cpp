@@ -10,7 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/sim/cluster.hpp>
 #include <string>

@@ -11,12 +11,12 @@
 #include <cstdio>
 #include <optional>
 #include <quorate/log_stores/wal.hpp>
-#include <quorate/quorums/truth_table.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/sim/cluster.hpp>
-#include <quorate/sim/disk.hpp>
-#include <quorate/sim/files.hpp>
-#include <quorate/sim/observed_store.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/sim/detail/disk.hpp>
+#include <quorate/sim/detail/files.hpp>
+#include <quorate/sim/detail/observed_store.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <string>
 #include <utility>
 #include <vector>

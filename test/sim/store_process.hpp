@@ -5,8 +5,8 @@
 
 #include <cstdint>
 #include <optional>
-#include <quorate/sim/disk.hpp>
-#include <quorate/sim/world.hpp>
+#include <quorate/sim/detail/disk.hpp>
+#include <quorate/sim/detail/world.hpp>
 #include <support/seeds.hpp>
 
 /// For random runs of a store over the simulated disk, without a cluster.

@@ -8,8 +8,8 @@
 #include <filesystem>
 #include <fstream>
 #include <quorate/codec.hpp>
-#include <quorate/sim/disk.hpp>
-#include <quorate/sim/world.hpp>
+#include <quorate/sim/detail/disk.hpp>
+#include <quorate/sim/detail/world.hpp>
 #include <quorate/snapshot_files.hpp>
 #include <quorate/state_machine.hpp>
 #include <span>

@@ -9,7 +9,7 @@
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/rule_of.hpp>
 #include <quorate/sim/campaign.hpp>
-#include <quorate/sim/simulation.hpp>
+#include <quorate/sim/detail/simulation.hpp>
 #include <stdexcept>
 #include <string>
 #include <support/seeds.hpp>

@@ -11,10 +11,10 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <quorate/sim/fleet.hpp>
-#include <quorate/sim/fleet_operator.hpp>
 #include <string>
 #include <support/seeds.hpp>
+#include <tools/simulate/fleet.hpp>
+#include <tools/simulate/fleet_operator.hpp>
 #include <utility>
 #include <vector>
 #include "locks_subject.hpp"

@@ -9,8 +9,8 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/sim/campaign.hpp>
-#include <quorate/sim/fleet_simulation.hpp>
 #include <support/seeds.hpp>
+#include <tools/simulate/fleet_simulation.hpp>
 #include "failing_run.hpp"
 #include "scene.hpp"
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <quorate/known_types.hpp>
 #include <quorate/membership/report.hpp>
-#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/detail/admin/readiness.hpp>
 #include <quorate/sim/cluster.hpp>
 #include "scene.hpp"
 

@@ -10,11 +10,11 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <memory>
-#include <quorate/sim/clock.hpp>
-#include <quorate/sim/disk.hpp>
-#include <quorate/sim/executor.hpp>
-#include <quorate/sim/files.hpp>
-#include <quorate/sim/world.hpp>
+#include <quorate/sim/detail/clock.hpp>
+#include <quorate/sim/detail/disk.hpp>
+#include <quorate/sim/detail/executor.hpp>
+#include <quorate/sim/detail/files.hpp>
+#include <quorate/sim/detail/world.hpp>
 #include <quorate/time.hpp>
 #include <string>
 

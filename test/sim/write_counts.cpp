@@ -7,9 +7,9 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/sim/fleet.hpp>
-#include <quorate/sim/fleet_checks.hpp>
-#include <quorate/sim/fleet_operator.hpp>
+#include <tools/simulate/fleet.hpp>
+#include <tools/simulate/fleet_checks.hpp>
+#include <tools/simulate/fleet_operator.hpp>
 
 BOOST_AUTO_TEST_SUITE(sim_write_counts)
 

@@ -15,7 +15,7 @@
 #include <deque>
 #include <map>
 #include <optional>
-#include <quorate/sim/simulation.hpp>
+#include <quorate/sim/detail/simulation.hpp>
 #include <set>
 #include <sim/drawn_kinds.hpp>
 #include <spec/trace.hpp>

@@ -11,7 +11,7 @@
 #include <filesystem>
 #include <fstream>
 #include <memory>
-#include <quorate/transports/tls_certificate.hpp>
+#include <quorate/transports/detail/tls_certificate.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 #include <stdexcept>
 #include <string>

@@ -4,7 +4,7 @@
 // Prints free ports for the servers of example/demo, and reserves them until its input ends.
 // `kv_client ports` does the same, but the demo's first write would wait longer for its build.
 #include <cstdio>
-#include <kv_client/free_ports.hpp>
+#include <programs/kv_client/free_ports.hpp>
 
 int main() {
     kv_client::free_ports const ports{28};

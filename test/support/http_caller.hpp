@@ -9,8 +9,8 @@
 #include <boost/asio/write.hpp>
 #include <chrono>
 #include <cstddef>
-#include <quorate/transports/address.hpp>
-#include <quorate/transports/tcp_socket.hpp>
+#include <quorate/transports/detail/address.hpp>
+#include <quorate/transports/detail/tcp_socket.hpp>
 #include <string>
 #include <thread>
 

@@ -9,7 +9,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <memory>
-#include <quorate/service/http/port.hpp>
+#include <quorate/service/detail/http/port.hpp>
 #include <string>
 #include <thread>
 #include <utility>

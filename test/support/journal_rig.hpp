@@ -6,11 +6,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/hosting/journal.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/hosting/detail/journal.hpp>
 #include <quorate/log_stores/memory.hpp>
-#include <quorate/testing/log_facts.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <utility>
 #include <vector>
 

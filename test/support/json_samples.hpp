@@ -15,7 +15,7 @@
 #include <map>
 #include <optional>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <set>
 #include <string>
 #include <string_view>

@@ -4,9 +4,9 @@
 #define QUORATE_TEST_SUPPORT_KV_CONSOLE_HPP
 
 #include <cstdint>
-#include <kv/protocol/conversation.hpp>
-#include <kv/protocol/pipeline.hpp>
-#include <kv/store.hpp>
+#include <programs/kv/protocol/conversation.hpp>
+#include <programs/kv/protocol/pipeline.hpp>
+#include <programs/kv/store.hpp>
 #include <string>
 #include <utility>
 #include <variant>

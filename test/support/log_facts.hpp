@@ -4,7 +4,7 @@
 #define QUORATE_TEST_SUPPORT_LOG_FACTS_HPP
 
 #include <ostream>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 
 /// Boost.Test prints them.
 namespace quorate::testing {

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 #include <optional>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/raft.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <span>
 #include <string>

@@ -11,7 +11,7 @@
 #include <iterator>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <string>
 #include <vector>
 

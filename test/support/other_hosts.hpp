@@ -5,9 +5,9 @@
 
 #include <array>
 #include <cstdint>
-#include <quorate/hosting/introduction.hpp>
-#include <quorate/hosting/link_table.hpp>
-#include <quorate/transports/handshake.hpp>
+#include <quorate/hosting/detail/introduction.hpp>
+#include <quorate/hosting/detail/link_table.hpp>
+#include <quorate/transports/detail/handshake.hpp>
 #include <string>
 #include <support/recorder.hpp>
 #include <vector>

@@ -4,8 +4,8 @@
 #define QUORATE_TEST_SUPPORT_PORT_ROUTES_HPP
 
 #include <optional>
-#include <quorate/service/admin/host_desk.hpp>
-#include <quorate/service/machine/machine_service.hpp>
+#include <quorate/service/detail/groups/routes/host_desk.hpp>
+#include <quorate/service/detail/machine/machine_service.hpp>
 #include <string>
 
 /// The tables of routes without their objects, for tests that run no handler.

@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <quorate/entry.hpp>
 #include <quorate/transport.hpp>
-#include <quorate/transports/frame.hpp>
-#include <quorate/transports/wire.hpp>
+#include <quorate/transports/detail/frame.hpp>
+#include <quorate/transports/detail/wire.hpp>
 #include <random>
 #include <vector>
 

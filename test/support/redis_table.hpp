@@ -6,7 +6,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdlib>
 #include <fstream>
-#include <kv/protocol/inline_words.hpp>
+#include <programs/kv/protocol/inline_words.hpp>
 #include <string>
 #include <vector>
 

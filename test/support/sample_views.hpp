@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
-#include <quorate/service/admin/make_view.hpp>
+#include <quorate/service/detail/admin/make_view.hpp>
 #include <stdexcept>
 #include <string>
 #include <string_view>

@@ -8,9 +8,9 @@
 #include <quorate/admission.hpp>
 #include <quorate/codec.hpp>
 #include <quorate/right.hpp>
-#include <quorate/service/machine/interface.hpp>
-#include <quorate/service/stream/frames.hpp>
-#include <quorate/service/stream/messages.hpp>
+#include <quorate/service/detail/machine/interface.hpp>
+#include <quorate/service/detail/stream/frames.hpp>
+#include <quorate/service/detail/stream/messages.hpp>
 #include <stdexcept>
 #include <string>
 #include <variant>

@@ -10,7 +10,7 @@
 #include <map>
 #include <memory>
 #include <quorate/clocks/manual.hpp>
-#include <quorate/hosting/shared_log.hpp>
+#include <quorate/hosting/detail/shared_log.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/testing/crash_disk.hpp>
 #include <tuple>

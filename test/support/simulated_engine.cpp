@@ -4,7 +4,7 @@
 // The engine of simulated nodes that decide by a majority. Tests and examples share it.
 
 #include <quorate/driver/engine.hpp>
-#include <quorate/sim/policies.hpp>
+#include <quorate/sim/detail/policies.hpp>
 #include <quorate/sim/subject.hpp>
 
 template class quorate::driver::engine<quorate::sim::policies<quorate::sim::default_subject>>;

@@ -6,7 +6,7 @@
 
 #include <quorate/driver/engine.hpp>
 #include <quorate/hosting/host_engine.hpp>
-#include <quorate/sim/fleet_simulation.hpp>
+#include <tools/simulate/fleet_simulation.hpp>
 
 template class quorate::driver::engine<
     quorate::hosting::hosted_policies<quorate::sim::fleet_policies>>;

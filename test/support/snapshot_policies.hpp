@@ -7,7 +7,7 @@
 #include <functional>
 #include <memory>
 #include <quorate/clocks/manual.hpp>
-#include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/detail/machine/machine.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/snapshot_stores/memory.hpp>

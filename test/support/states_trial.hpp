@@ -7,9 +7,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/crash_strikes.hpp>
-#include <quorate/testing/log_facts.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/crash_strikes.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <string>
 #include <utility>
 #include <vector>

@@ -5,8 +5,8 @@
 
 #include <cstdint>
 #include <optional>
-#include <quorate/service/stream/frames.hpp>
-#include <quorate/service/stream/messages.hpp>
+#include <quorate/service/detail/stream/frames.hpp>
+#include <quorate/service/detail/stream/messages.hpp>
 #include <string>
 #include <string_view>
 

@@ -10,8 +10,8 @@
 #include <cstdint>
 #include <initializer_list>
 #include <quorate/cluster_time.hpp>
-#include <quorate/timing/contact_clock.hpp>
-#include <quorate/timing/functions.hpp>
+#include <quorate/machines/detail/time/contact_clock.hpp>
+#include <quorate/machines/detail/time/functions.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 

@@ -9,10 +9,10 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/write.hpp>
 #include <cstddef>
-#include <quorate/transports/handshake.hpp>
-#include <quorate/transports/tcp_socket.hpp>
+#include <quorate/transports/detail/handshake.hpp>
+#include <quorate/transports/detail/tcp_socket.hpp>
+#include <quorate/transports/detail/tls_session.hpp>
 #include <quorate/transports/tls_credentials.hpp>
-#include <quorate/transports/tls_session.hpp>
 #include <span>
 #include <string>
 #include <string_view>

@@ -8,8 +8,8 @@
 #include <quorate/clocks/steady.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/driver/machine/machine.hpp>
-#include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/detail/machine/machine.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_shelf.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/testing/crash_disk.hpp>
 #include <quorate/types.hpp>

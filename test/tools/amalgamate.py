@@ -34,11 +34,11 @@ UMBRELLA = "quorate.hpp"
 LEFT_OUT = set(headers_matching("service/*src.hpp service/groups/src.hpp "
                                 "service/groups/tls_src.hpp"))
 # These two work where they are included, each time, so their text takes the place of that line.
-IN_PLACE = set(headers_matching("macros/push.hpp macros/pop.hpp"))
+IN_PLACE = set(headers_matching("detail/push.hpp detail/pop.hpp"))
 
 # The macros that enable headers. A header also needs the macros of everything that it includes.
 OPTIONAL = {
-    "QUORATE_WITH_SERVE": set(headers_matching("serve.hpp service/process/serve_main.hpp")),
+    "QUORATE_WITH_SERVE": set(headers_matching("serve.hpp service/detail/process/serve_main.hpp")),
     "QUORATE_WITH_RAW_NODE": set(parts.headers_of({"raw_kit"})),
     "QUORATE_WITH_CLIENT_ENGINE": set(headers_matching("client_src.hpp")),
     "QUORATE_WITH_RULES_ENGINE": set(headers_matching("rules_src.hpp")),
@@ -70,7 +70,7 @@ ENGINE = "quorate/src.hpp"
 # Keeps other files from compiling what client_src.hpp and host_src.hpp compile, although the single
 # header has its definitions. The text of the header takes the place of the braces.
 WRAPPERS = {
-    headers_matching("service/client/runner.hpp")[0]:
+    headers_matching("service/detail/client/runner.hpp")[0]:
         "#if !defined(QUORATE_SEPARATE_CLIENT) || defined(QUORATE_WITH_CLIENT_ENGINE)\n{}#endif\n",
     headers_matching("host.hpp")[0]:
         "{}#ifdef QUORATE_SEPARATE_HOST\nextern template class quorate::driver::engine<\n"

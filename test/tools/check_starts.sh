@@ -85,7 +85,8 @@ start_fuzz() {
 start_mutants() {
     compile mutants headers_with_bugs && compiles mutants searching &&
         compiling clang++-16 -std=c++20 -w -fsyntax-only -Ibuild/mutants/test/mutants/include \
-            -Itest -xc++ test/base_engines.hpp -include quorate/service/client/outcome.hpp
+            -Itest -xc++ test/base_engines.hpp \
+            -include example/tools/quoratectl/planning/outcome.hpp
 }
 
 start_go_peers() { # gofmt parses the files, and downloads nothing

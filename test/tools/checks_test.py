@@ -25,7 +25,7 @@ def banned_in(path: str, code: str) -> bool:
 
 class Rules(unittest.TestCase):
     def test_bans_apply_by_default(self) -> None:
-        for path in "cataloging/shell.hpp", "piloting/shell.hpp", "timing/access.hpp", "new/a.hpp":
+        for path in "cataloging/detail/shell.hpp", "piloting/detail/shell.hpp", "machines/detail/time/access.hpp", "new/a.hpp":
             for code in "sleep_for", "std::thread", "steady_timer", "virtual", "_clock::now(":
                 self.assertTrue(banned_in(path, code), f"{code} in {path}")
 
@@ -36,9 +36,9 @@ class Rules(unittest.TestCase):
 
     def test_refused_includes(self) -> None:
         for header, target in [("node.hpp", "quorate/host.hpp"),
-                               ("driver/calls/engine.hpp", "quorate/driver/engine.hpp"),
-                               ("core/raft.hpp", "quorate/log_store.hpp"),
-                               ("core/ring.hpp", "quorate/core/raft.hpp"),
+                               ("driver/detail/calls/engine.hpp", "quorate/driver/engine.hpp"),
+                               ("core/detail/raft.hpp", "quorate/log_store.hpp"),
+                               ("detail/ring.hpp", "quorate/core/detail/raft.hpp"),
                                ("raw_node.hpp", "quorate/driver/engine.hpp"),
                                ("node.hpp", "quorate/raw_node.hpp"),
                                ("client.hpp", "quorate/server.hpp"),

@@ -43,7 +43,8 @@ def errors() -> list[Item]:
 
 def payloads() -> dict[str, list[Item]]:
     """The fields of each response. Those without a comment come first, as one item."""
-    structs = types_of("service/admin/payloads.hpp") | types_of("service/catalog/payloads.hpp")
+    structs = (types_of("service/detail/admin/payloads.hpp")
+               | types_of("service/detail/groups/catalog/payloads.hpp"))
     lists = {}
     for struct in RESPONSES:
         items = structs[struct]

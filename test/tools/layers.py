@@ -18,11 +18,11 @@ from repository import (INCLUDE, ROOT, blocks, code_of, files_matching, find, he
                         headers_matching, reachable, report, source_files)
 from structure import LAYERS, TABLE, Ban, exempt_from, header_layers
 
-HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/journal.hpp", "quorate/core/",
+HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/detail/journal.hpp", "quorate/core/",
                "log_stores/wal.hpp", "transports/tcp.hpp")
-HOST_ROUTES = ("admin/host_", "admin/catalog_", "admin/group_re", "observers/host_metrics.hpp")
-NOT_FOR_CLIENTS = ("quorate/node.hpp", "/engine.hpp", "core/raft.hpp", "quorate/log_stores/",
-                   "quorate/service/http/", "boost/beast", "boost/json", "openssl/")
+HOST_ROUTES = ("service/detail/groups/", "observers/host_metrics.hpp")
+NOT_FOR_CLIENTS = ("quorate/node.hpp", "/engine.hpp", "core/detail/raft.hpp", "quorate/log_stores/",
+                   "service/detail/http/", "boost/beast", "boost/json", "openssl/")
 # What headers must not include, not even indirectly. Each rule has: the headers or their folders,
 # the QUORATE_SEPARATE_ macros that are defined, parts of the forbidden paths, and why. A line
 # break matches the end of a path.

@@ -2,7 +2,7 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """A header that uses a name which other libraries define as a macro hides that macro: its code is
-between includes of quorate/macros/push.hpp and pop.hpp. So is the code of a header with an
+between includes of quorate/detail/push.hpp and pop.hpp. So is the code of a header with an
 attribute that Visual C++ does not know. test/compile/embedding/foreign_macros.txt lists the macros.
 
   macros.py                  fails if these lines are missing, or a name is missing in push.hpp
@@ -14,8 +14,8 @@ import sys
 from repository import INCLUDE, ROOT, code_of, header_texts, headers_matching
 from structure import Ban, exempt_from
 
-PUSH = "// Hides macros of other libraries from this header.\n#include <quorate/macros/push.hpp>\n"
-POP = "#include <quorate/macros/pop.hpp>\n"
+PUSH = "// Hides macros of other libraries from this header.\n#include <quorate/detail/push.hpp>\n"
+POP = "#include <quorate/detail/pop.hpp>\n"
 ATTRIBUTE = re.compile(r"\[\[(gnu::|no_unique_address)")
 FIRST = re.compile(r"(?m)^(?://.*\n)*namespace .*\{\n")
 LAST = re.compile(r"(?m)^\}  // namespace.*\n")

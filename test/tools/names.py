@@ -20,8 +20,8 @@ from structure import PARTS, TABLE, header_namespaces, select
 from supported import LIST
 
 # Their names are listed where they are defined.
-FORWARD_DECLARATIONS = [*headers_matching("fwd.hpp"), *headers_matching("quorums/is_shipped.hpp")]
-[DECLARES_HOSTS] = headers_matching("service/admin/make_host_handle.hpp")
+FORWARD_DECLARATIONS = [*headers_matching("fwd.hpp"), *headers_matching("quorums/detail/is_shipped.hpp")]
+[DECLARES_HOSTS] = headers_matching("service/detail/groups/routes/make_host_handle.hpp")
 # A header as a program includes it, also in prose. A path from the root of the repository, such as
 # a link to the source, tells nobody to include the file.
 INCLUDE_PATH = r"(?<![\w/])quorate/(?!example/)[\w/]+\.hpp"

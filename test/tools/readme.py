@@ -109,7 +109,8 @@ def check_readme(text: str) -> Iterator[str]:
 
 
 def check_examples(text: str) -> Iterator[str]:
-    for name in sorted({path.split("/")[1] for path in files_matching("example/*/*.*")}):
+    sources = files_matching("example/*/*.*", "example/tools/*/*.*", "example/programs/*/*.*")
+    for name in sorted({posixpath.dirname(path).removeprefix("example/") for path in sources}):
         if f"]({name})" not in text:
             yield f"example/README.md: does not list example/{name}"
 

@@ -30,7 +30,7 @@ def pages() -> dict[str, str]:
     doc/reference/ are not among them."""
     paths = [*(ROOT / top / "README.md" for top in ("", "example", "include/quorate", "test")),
              *sorted(path for path in (ROOT / "doc").rglob("*.md") if path.parent != REFERENCE),
-             *sorted(ROOT.glob("example/*/README.md"))]
+             *sorted(ROOT.glob("example/*/**/README.md"))]
     return {path.relative_to(ROOT).as_posix(): path.read_text() for path in paths}
 
 

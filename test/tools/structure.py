@@ -75,39 +75,39 @@ PARTS = {
         "values, codecs and contracts", "codec.hpp state_machine.hpp",
         {"values": Layer("certificate_status.hpp cluster_time.hpp context.hpp entry.hpp "
                          "entry_run.hpp errc.hpp failure.hpp fwd.hpp "
-                         "known_types.hpp message.hpp optional_members.hpp options.hpp "
+                         "known_types.hpp message.hpp detail/optional_members.hpp options.hpp "
                          "options_of.hpp peer_identity.hpp shared_bytes.hpp since.hpp space.hpp "
                          "system_entropy.hpp time.hpp types.hpp user.hpp version.hpp "
-                         "work_progress.hpp macros/ codecs/crc32c.hpp codecs/little_endian.hpp "
-                         "codecs/block_cache.hpp codecs/splitmix64.hpp core/on_demand.hpp "
-                         "codecs/added_fields.hpp codecs/prefetch.hpp core/ring.hpp", "",
+                         "work_progress.hpp macros/ codecs/crc32c.hpp detail/little_endian.hpp "
+                         "detail/block_cache.hpp detail/splitmix64.hpp detail/on_demand.hpp "
+                         "codecs/detail/added_fields.hpp detail/prefetch.hpp detail/ring.hpp", "",
                          "protocol"),
-         "codecs": Layer("codecs/concat.hpp codecs/field_filter.hpp codecs/match.hpp "
-                         "codecs/printable.hpp codecs/reader.hpp codecs/uuid_text.hpp "
+         "codecs": Layer("detail/concat.hpp codecs/detail/field_filter.hpp detail/match.hpp "
+                         "detail/printable.hpp codecs/reader.hpp codecs/uuid_text.hpp "
                          "codecs/writer.hpp", "values", "protocol"),
          "typed_codecs": Layer("codecs/", COMMON),
          "entropy": Layer("entropy.hpp", "values", "protocol"),
          # The only contracts that the protocol knows.
-         "decisions": Layer("quorum_kind.hpp quorum_system.hpp term_policy.hpp", "values codecs",
+         "decisions": Layer("detail/quorum_kind.hpp quorum_system.hpp term_policy.hpp", "values codecs",
                             "protocol"),
-         "contracts": Layer("clock.hpp codec.hpp command_guards.hpp cow_map.hpp deadlines.hpp "
+         "contracts": Layer("clock.hpp codec.hpp machines/detail/command_guards.hpp cow_map.hpp deadlines.hpp "
                             "log_store.hpp log_stores/files.hpp observer.hpp snapshot_store.hpp "
-                            "log_stores/database.hpp log_stores/database_calls.hpp "
+                            "log_stores/database.hpp log_stores/detail/database_calls.hpp "
                             "state_machine.hpp transport.hpp with_time.hpp timing/ "
-                            "machines/adapted.hpp machines/check_types.hpp machines/markers.hpp "
-                            "machines/result_types.hpp machines/shared_state.hpp "
-                            "machines/signatures.hpp turn_done.hpp error_category.hpp "
-                            "machines/deferred_batches.hpp machines/throw_if.hpp "
-                            "machines/returned_value.hpp "
-                            "machines/tagged_result.hpp machines/user_fields.hpp", COMMON)},
+                            "machines/adapted.hpp machines/detail/check_types.hpp machines/detail/markers.hpp "
+                            "machines/result_types.hpp machines/detail/shared_state.hpp "
+                            "machines/detail/signatures.hpp turn_done.hpp error_category.hpp "
+                            "machines/detail/deferred_batches.hpp machines/detail/throw_if.hpp "
+                            "machines/detail/returned_value.hpp "
+                            "machines/detail/tagged_result.hpp machines/detail/user_fields.hpp", COMMON)},
         allows={Ban.VIRTUAL: "error_category.hpp", Ban.ENTROPY: "entropy.hpp",
-                Ban.MACROS: "optional_members.hpp version.hpp"},
+                Ban.MACROS: "detail/optional_members.hpp version.hpp"},
         namespaces={"clocks": "time.hpp", "codecs": "codec.hpp entry.hpp entry_run.hpp",
                     "events": "observer.hpp", "levels": "known_types.hpp",
                     "log_stores": "log_store.hpp", "messages": "message.hpp",
-                    "machines": "command_guards.hpp state_machine.hpp turn_done.hpp",
-                    "optional_members": "optional_members.hpp", "option_checks": "fwd.hpp",
-                    "quorums": "quorum_kind.hpp quorum_system.hpp",
+                    "machines": "machines/detail/command_guards.hpp state_machine.hpp turn_done.hpp",
+                    "optional_members": "detail/optional_members.hpp", "option_checks": "fwd.hpp",
+                    "quorums": "detail/quorum_kind.hpp quorum_system.hpp",
                     "snapshot_stores": "options_of.hpp snapshot_store.hpp",
                     "timing": "cluster_time.hpp",
                     "transports": "transport.hpp"},
@@ -118,16 +118,16 @@ PARTS = {
          "membership": Layer("membership/", MEMBERSHIP, "protocol"),
          "core": Layer("core/", MEMBERSHIP, "protocol"),
          # The pure parts of stores, transports and the driver, which a raw node also uses.
-         "log_memory": Layer("log_stores/log_outline.hpp log_stores/memory_tail.hpp", "values",
+         "log_memory": Layer("log_stores/detail/log_outline.hpp log_stores/detail/memory_tail.hpp", "values",
                              "protocol"),
-         "wire": Layer("transports/wire.hpp transports/frame_size.hpp", "values codecs",
+         "wire": Layer("transports/detail/wire.hpp transports/detail/frame_size.hpp", "values codecs",
                        "protocol"),
-         "driver_steps": Layer("driver/contradiction_text.hpp driver/entry_batch.hpp "
-                               "driver/rule_guard.hpp",
+         "driver_steps": Layer("core/detail/contradiction_text.hpp core/detail/entry_batch.hpp "
+                               "core/detail/rule_guard.hpp",
                                f"{MEMBERSHIP} core", "protocol"),
-         "status": Layer("node/status.hpp node/autopilot_status.hpp node/program_version.hpp",
+         "status": Layer("node/status.hpp node/autopilot_status.hpp node/detail/program_version.hpp",
                          "values codecs membership")},
-        namespaces={"announcements": "node/program_version.hpp"},
+        namespaces={"announcements": "node/detail/program_version.hpp"},
         asserts="core/ driver/"),
     "raw_node": Part(
         "Raft for any event loop", "raw_node.hpp",
@@ -142,37 +142,37 @@ PARTS = {
          "clocks": Layer("clocks/", COMMON),
          "observers": Layer("observers/", f"{COMMON} status")},
         allows={Ban.REAL_TIME: "clocks/ observers/ transports/",
-                Ban.THREADS: "transports/name_lookup.hpp", Ban.SYSTEM: "log_stores/ transports/",
+                Ban.THREADS: "transports/detail/name_lookup.hpp", Ban.SYSTEM: "log_stores/ transports/",
                 Ban.WINDOWS: "log_stores/windows_*", Ban.OPENSSL: "transports/tls*",
                 Ban.ROCKSDB: "log_stores/rocksdb.hpp"}),
     "node": Part(
         "one replica and its driver", "node.hpp threaded_node.hpp",
         {"machines": Layer("machines/", COMMON),
-         "folders": Layer("snapshot_files.hpp machines/folder_stamps.hpp "
-                          "machines/staged_folder.hpp",
+         "folders": Layer("snapshot_files.hpp machines/detail/folder_stamps.hpp "
+                          "machines/detail/staged_folder.hpp",
                           f"{COMMON} log_stores snapshot_stores"),
          # What both a node's user and its driver name.
-         "node_values": Layer("node/announced_address.hpp node/blocking_executor.hpp "
+         "node_values": Layer("node/detail/announced_address.hpp node/blocking_executor.hpp "
                               "node/changes.hpp node/check_contracts.hpp node/check_policies.hpp "
-                              "node/default_parts.hpp node/file_policies.hpp "
+                              "node/detail/default_parts.hpp node/detail/file_policies.hpp "
                               "node/lost_quorum_report.hpp node/office.hpp "
                               "node/options.hpp node/policies.hpp node/position.hpp "
-                              "node/quorum_of.hpp node/rule.hpp node/start.hpp node/until.hpp",
+                              "node/quorum_of.hpp node/detail/rule.hpp node/start.hpp node/until.hpp",
                               f"{MEMBERSHIP} {COMMON} core status {POLICIES}"),
          # Every file that uses a node compiles this, so it does not know the engine.
-         "calls": Layer("driver/calls/ driver/machine/ driver/rule_keeper.hpp "
-                        "piloting/rule_follower.hpp", CALLS),
+         "calls": Layer("driver/calls/ driver/machine/ driver/detail/members/rule_keeper.hpp "
+                        "piloting/detail/rule_follower.hpp", CALLS),
          "driver": Layer("driver/", f"{CALLS} core driver_steps"),
          "node": Layer("admission.hpp node.hpp rule_policies.hpp rules_src.hpp src.hpp node/",
                        f"{NODE} core clocks machines"),
-         "threaded_node": Layer("threaded_node.hpp service/process/context_thread.hpp",
+         "threaded_node": Layer("threaded_node.hpp node/detail/context_thread.hpp",
                                 f"{NODE} transports"),
          "umbrella": Layer("quorate.hpp", f"{NODE} {POLICIES}")},
-        allows={Ban.REAL_TIME: "driver/lone_start.hpp machines/sessions.hpp",
-                Ban.SYSTEM: "driver/sync_signal.hpp",
-                Ban.THREADS: "service/ driver/snapshot_threads.hpp", Ban.TYPE_ERASURE: "service/"},
-        namespaces={"announcements": "node/announced_address.hpp", "machines": "snapshot_files.hpp",
-                    "option_checks": "node/file_policies.hpp node/options.hpp",
+        allows={Ban.REAL_TIME: "driver/detail/recovery/lone_start.hpp machines/sessions.hpp",
+                Ban.SYSTEM: "driver/detail/disk/sync_signal.hpp",
+                Ban.THREADS: "service/ driver/detail/snapshots/snapshot_threads.hpp", Ban.TYPE_ERASURE: "service/"},
+        namespaces={"announcements": "node/detail/announced_address.hpp", "machines": "snapshot_files.hpp",
+                    "option_checks": "node/detail/file_policies.hpp node/options.hpp",
                     "rehearsals": "node/rehearsal.hpp",
                     "retries": "node/retry.hpp node/session.hpp",
                     "driver": "node/lost_quorum.hpp", "ruling": "node/rule*.hpp",
@@ -191,19 +191,19 @@ PARTS = {
                           "backups")}),
     "host": Part(
         "many groups in one process", "host.hpp",
-        {"host_status": Layer("hosting/status.hpp hosting/log_figures.hpp hosting/diagnosis.hpp "
+        {"host_status": Layer("hosting/status.hpp hosting/detail/log_figures.hpp hosting/detail/diagnosis.hpp "
                               "hosting/preferred_leader.hpp hosting/group_set.hpp "
-                              "hosting/placement.hpp", "values codecs membership status",
+                              "hosting/detail/placement.hpp", "values codecs membership status",
                               "host_status"),
          "host_metrics": Layer("observers/host_metrics.hpp",
                                f"{COMMON} status observers host_status", "host_status"),
-         "shared_log": Layer("log_stores/shared.hpp", COMMON, "host"),
-         "shared_snapshots": Layer("snapshot_stores/shared.hpp snapshot_stores/lazy_files.hpp",
+         "shared_log": Layer("hosting/detail/shared_log_store.hpp", COMMON, "host"),
+         "shared_snapshots": Layer("hosting/detail/shared_snapshots.hpp hosting/detail/lazy_files.hpp",
                                    f"{COMMON} snapshot_stores", "host"),
          "shared_transport": Layer("transports/shared.hpp", COMMON, "host"),
          "hosting": Layer("host.hpp hosting/", f"{HOST} core", "host"),
          "host_backups": Layer("backups/*host*.hpp backups/take_all.hpp "
-                               "backups/take_all_steps.hpp backups/*group*.hpp",
+                               "hosting/detail/take_all_steps.hpp backups/*group*.hpp",
                                f"{NODE} log_stores snapshot_stores backups host_status shared_log "
                                "shared_snapshots hosting", "host")},
         allows={Ban.TYPE_ERASURE: "host.hpp hosting/"}),
@@ -220,10 +220,10 @@ PARTS = {
     "client": Part(
         "calls a service", "client.hpp",
         {"client": Layer("client*.hpp parse_members.hpp service/client/ service/text/ "
-                         "service/machine/interface.hpp "
-                         "service/port/any_tls.hpp service/port/client_stream.hpp "
-                         "service/port/tls_functions.hpp service/stream/frames.hpp "
-                         "service/stream/messages.hpp service/stream/read_mode.hpp",
+                         "service/detail/machine/interface.hpp "
+                         "service/detail/port/any_tls.hpp service/detail/port/client_stream.hpp "
+                         "service/detail/port/tls_functions.hpp service/detail/stream/frames.hpp "
+                         "service/detail/stream/messages.hpp service/detail/stream/read_mode.hpp",
                          CLIENT, "client")},
         allows={Ban.TYPE_ERASURE: "client.hpp client_tls.hpp service/", Ban.SYSTEM: "service/",
                 Ban.TIMERS: "service/port/", Ban.REAL_TIME: "service/port/"}),
@@ -248,21 +248,21 @@ PARTS = {
                 Ban.REAL_TIME: "service/groups/"}),
     "testing": Part(
         "conformance kits", "testing/log_store_suite.hpp",
-        {"laws": Layer("testing/laws/ testing/finding_list.hpp testing/linearizability.hpp "
+        {"laws": Layer("testing/laws/ testing/detail/finding_list.hpp testing/detail/linearizability.hpp "
                        "testing/quorum_suite.hpp", "values codecs decisions quorums", "laws"),
          "testing": Layer("testing/", f"{COMMON} quorums status laws", "kits"),
          "raw_kit": Layer("testing/raw_*.hpp testing/crash_directory.hpp", "values codecs raw laws",
                           "raw_kit")},
         allows={Ban.SLEEP: "testing/clock_suite.hpp", Ban.REAL_TIME: "testing/transport_suite.hpp",
-                Ban.UNORDERED: "testing/linearizability.hpp",
-                Ban.SYSTEM: "testing/file_size_limit.hpp"}),
+                Ban.UNORDERED: "testing/detail/linearizability.hpp",
+                Ban.SYSTEM: "testing/detail/file_size_limit.hpp"}),
     "sim": Part(
         "the simulator", "sim/cluster.hpp sim/campaign.hpp",
         {"sim": Layer("sim/", f"{NODE} {POLICIES} core machines piloting laws testing",
                       "simulator"),
          "fleet": Layer("sim/fleet*.hpp", f"{HOST} core machines piloting laws testing sim",
                         "fleet")},
-        allows={Ban.TYPE_ERASURE: "sim/fleet.hpp"}),
+        allows={Ban.TYPE_ERASURE: "example/tools/simulate/fleet.hpp"}),
 }
 
 # The job of each folder of include/quorate/, for its README.

@@ -2,7 +2,7 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
-# test/tools/traces.sh SIMULATE           fails unless this build of example/simulate has the traces
+# test/tools/traces.sh SIMULATE           fails unless this build of simulate has the traces
 #                                         of test/sim/traces.txt, or the first $QUORATE_TRACES
 # test/tools/traces.sh --write SIMULATE   rewrites that file; the commit must explain why
 #

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <quorate/admission.hpp>
-#include <quorate/command_guards.hpp>
 #include <quorate/machines/adapted.hpp>
+#include <quorate/machines/detail/command_guards.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/testing/timed_machine.hpp>
 #include <quorate/with_time.hpp>

@@ -10,14 +10,14 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <quorate/codecs/outline.hpp>
-#include <quorate/codecs/type_rows.hpp>
+#include <quorate/codecs/detail/outline.hpp>
+#include <quorate/codecs/detail/type_rows.hpp>
 #include <quorate/cow_map.hpp>
 #include <quorate/deadlines.hpp>
 #include <quorate/json.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/machines/sessions.hpp>
-#include <quorate/testing/saved_state.hpp>
+#include <quorate/testing/detail/saved_state.hpp>
 #include <random>
 #include <ranges>
 #include <stdexcept>

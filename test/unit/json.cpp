@@ -11,7 +11,7 @@
 #include <map>
 #include <optional>
 #include <quorate/json.hpp>
-#include <quorate/service/json/schema.hpp>
+#include <quorate/service/detail/json/schema.hpp>
 #include <set>
 #include <string>
 #include <string_view>

@@ -8,24 +8,24 @@
 #include <cstddef>
 #include <optional>
 #include <quorate/analysis/deployment.hpp>
-#include <quorate/analysis/judge.hpp>
+#include <quorate/analysis/detail/judge.hpp>
+#include <quorate/analysis/detail/strategy_program.hpp>
 #include <quorate/analysis/leaders.hpp>
 #include <quorate/analysis/search.hpp>
-#include <quorate/analysis/strategy_program.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/plan.hpp>
 #include <quorate/membership/survival.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
-#include <quorate/quorums/truth_table.hpp>
 #include <quorate/term_policy.hpp>
 #include <utility>
 #include <variant>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// From the system that a cluster runs to a better one, by the steps that its leader would take.
 namespace quorate::inline v1::analysis {
@@ -157,6 +157,6 @@ result<advice> advise(threshold_tree const& now, deployment const& d, demands co
 
 }  // namespace quorate::inline v1::analysis
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

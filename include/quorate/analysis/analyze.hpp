@@ -9,19 +9,19 @@
 #include <cstdint>
 #include <limits>
 #include <optional>
-#include <quorate/analysis/availability.hpp>
-#include <quorate/analysis/load.hpp>
+#include <quorate/analysis/detail/availability.hpp>
+#include <quorate/analysis/detail/load.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/gate_meeting.hpp>
+#include <quorate/quorums/detail/gate_meeting.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/intersection.hpp>
-#include <quorate/quorums/truth_table.hpp>
 #include <ranges>
 #include <span>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// What a quorum system is worth: how large its quorums are, which failures and partitions it
 /// survives, how available it is and how it spreads load. Every figure is exact. Up to 16 members
@@ -259,6 +259,6 @@ std::optional<double> availability(Q const& q, std::span<double const> down) {
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -9,13 +9,13 @@
 #include <cstdint>
 #include <numeric>
 #include <optional>
-#include <quorate/analysis/availability.hpp>
+#include <quorate/analysis/detail/availability.hpp>
 #include <quorate/analysis/write_copies.hpp>
-#include <quorate/membership/failure_margin.hpp>
+#include <quorate/membership/detail/failure_margin.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/detail/slot_map.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/quorums/intersection.hpp>
-#include <quorate/quorums/slot_map.hpp>
-#include <quorate/quorums/truth_table.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <utility>
@@ -23,7 +23,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// What a quorum system is chosen for: the nodes, what they can do, how far apart they are, and how
 /// much of the work is reading (doc/choosing.md). All times are milliseconds. Everything here is a
@@ -392,6 +392,6 @@ private:
 
 }  // namespace quorate::inline v1::analysis
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

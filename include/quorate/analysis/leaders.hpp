@@ -13,7 +13,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// What a quorum system costs under Raft, by where the leader sits. The leader sends to all nodes
 /// and goes on when the fastest quorum has answered, so there is no strategy to choose, only a
@@ -26,7 +26,7 @@ namespace quorate::inline v1::analysis {
 struct leader_figures {
     std::size_t node = 0;
     /// Until a commit quorum has answered the leader. A write at the leader takes so long, and so
-    /// does a read without a lease, which a commit quorum confirms (core/read_index.hpp).
+    /// does a read without a lease, which a commit quorum confirms (core/detail/read_index.hpp).
     double commit = 0;
     /// The mean round trip from the node at which a request arrives to the leader. A write and a
     /// read at a follower both make it once.
@@ -145,6 +145,6 @@ inline double raft_capacity(deployment const& d, slot_set readers) {
 
 }  // namespace quorate::inline v1::analysis
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -5,8 +5,8 @@
 
 #include <optional>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/quorums/intersection.hpp>
-#include <quorate/quorums/truth_table.hpp>
 #include <ranges>
 #include <vector>
 

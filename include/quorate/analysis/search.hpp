@@ -7,11 +7,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/analysis/all_shapes.hpp>
 #include <quorate/analysis/deployment.hpp>
-#include <quorate/analysis/judge.hpp>
-#include <quorate/analysis/shape.hpp>
-#include <quorate/analysis/shape_moves.hpp>
+#include <quorate/analysis/detail/all_shapes.hpp>
+#include <quorate/analysis/detail/judge.hpp>
+#include <quorate/analysis/detail/shape.hpp>
+#include <quorate/analysis/detail/shape_moves.hpp>
 #include <quorate/analysis/strategy.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
@@ -21,7 +21,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// The best lawful quorum system for a deployment, among trees of thresholds and weights in which
 /// every node votes. The search tries the usual systems first: thresholds, the zones as a
@@ -247,6 +247,6 @@ result<search_result> best_system(deployment const& d, demands const& asked,
 
 }  // namespace quorate::inline v1::analysis
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,17 +8,17 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/analysis/deployment.hpp>
-#include <quorate/analysis/simplex.hpp>
-#include <quorate/analysis/strategy_program.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/analysis/detail/simplex.hpp>
+#include <quorate/analysis/detail/strategy_program.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/truth_table.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <span>
 #include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// A strategy says how often each quorum is picked by a client that asks one quorum and no other
 /// node: an election quorum for a read, a commit quorum for a write. Its figures are what a quorum
@@ -189,6 +189,6 @@ inline slot_set pick(std::span<choice const> choices, std::uint64_t& random) {
 
 }  // namespace quorate::inline v1::analysis
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

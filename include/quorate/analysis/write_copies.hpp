@@ -5,15 +5,15 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <quorate/codecs/concat.hpp>
-#include <quorate/membership/failure_margin.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/membership/detail/failure_margin.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/intersection.hpp>
 #include <string>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// Where a committed write is stored if some voters are witnesses (doc/witnesses.md). Only the
 /// other voters, the *data voters*, hold copies.
@@ -95,6 +95,6 @@ inline std::string zones_text(char const* before, write_copies const& c) {
 
 }  // namespace quorate::inline v1::analysis
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

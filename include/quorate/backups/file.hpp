@@ -6,13 +6,13 @@
 #include <cstdint>
 #include <ctime>
 #include <filesystem>
-#include <quorate/codecs/utf8_path.hpp>
+#include <quorate/detail/utf8_path.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/snapshot_store.hpp>
-#include <quorate/snapshot_stores/file_draft.hpp>
-#include <quorate/snapshot_stores/file_source.hpp>
+#include <quorate/snapshot_stores/detail/file_draft.hpp>
+#include <quorate/snapshot_stores/detail/file_source.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
 #include <system_error>

@@ -3,21 +3,21 @@
 #ifndef QUORATE_BACKUPS_GROUP_SALVAGE_HPP
 #define QUORATE_BACKUPS_GROUP_SALVAGE_HPP
 
+#include <quorate/backups/detail/log_salvager.hpp>
 #include <quorate/backups/host_backup.hpp>
-#include <quorate/backups/log_salvager.hpp>
-#include <quorate/codecs/concat.hpp>
-#include <quorate/driver/type_record.hpp>
-#include <quorate/hosting/group_snapshot_store.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/driver/detail/start/type_record.hpp>
+#include <quorate/hosting/detail/group_snapshot_store.hpp>
+#include <quorate/hosting/detail/stopped_log.hpp>
 #include <quorate/hosting/options.hpp>
-#include <quorate/hosting/stopped_log.hpp>
+#include <quorate/snapshot_stores/detail/small_states.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
-#include <quorate/snapshot_stores/small_states.hpp>
 #include <string>
 #include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::backups {
 
@@ -57,6 +57,6 @@ template <class Policies>
 
 }  // namespace quorate::inline v1::backups
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,12 +8,12 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/backups/file.hpp>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/hosting/introduction.hpp>
+#include <quorate/hosting/detail/introduction.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/types.hpp>
 #include <quorate/work_progress.hpp>

@@ -10,12 +10,12 @@
 #include <map>
 #include <quorate/backups/host_backup.hpp>
 #include <quorate/backups/restore.hpp>
-#include <quorate/hosting/check_options.hpp>
+#include <quorate/hosting/detail/check_options.hpp>
+#include <quorate/hosting/detail/replica_directories.hpp>
+#include <quorate/hosting/detail/restore_manifest.hpp>
+#include <quorate/hosting/detail/stopped_log.hpp>
 #include <quorate/hosting/options.hpp>
-#include <quorate/hosting/replica_directories.hpp>
-#include <quorate/hosting/restore_manifest.hpp>
-#include <quorate/hosting/stopped_log.hpp>
-#include <quorate/membership/successor.hpp>
+#include <quorate/membership/detail/successor.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <string>
@@ -24,7 +24,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::backups {
 
@@ -217,6 +217,6 @@ template <class Policies>
 
 }  // namespace quorate::inline v1::backups
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -7,42 +7,42 @@
 #include <cstdint>
 #include <filesystem>
 #include <optional>
+#include <quorate/backups/detail/restored.hpp>
+#include <quorate/backups/detail/state_versions.hpp>
+#include <quorate/backups/detail/trial_load.hpp>
 #include <quorate/backups/file.hpp>
 #include <quorate/backups/restore_options.hpp>
-#include <quorate/backups/restored.hpp>
-#include <quorate/backups/state_versions.hpp>
 #include <quorate/backups/stream.hpp>
-#include <quorate/backups/trial_load.hpp>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/reader.hpp>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/codecs/utf8_path.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/driver/affiliation.hpp>
-#include <quorate/driver/completed_options.hpp>
-#include <quorate/driver/directories.hpp>
-#include <quorate/driver/index_skip.hpp>
-#include <quorate/driver/lone_start.hpp>
-#include <quorate/driver/lone_survivor.hpp>
-#include <quorate/driver/machine/machine_state.hpp>
-#include <quorate/driver/machine/witness_turn.hpp>
-#include <quorate/driver/restore_record.hpp>
-#include <quorate/driver/snapshots/durability.hpp>
-#include <quorate/driver/snapshots/saved_state.hpp>
-#include <quorate/driver/snapshots/state_types.hpp>
-#include <quorate/driver/store_lane.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/detail/utf8_path.hpp>
+#include <quorate/driver/detail/autopilot/affiliation.hpp>
+#include <quorate/driver/detail/disk/store_lane.hpp>
+#include <quorate/driver/detail/machine/machine_state.hpp>
+#include <quorate/driver/detail/machine/witness_turn.hpp>
+#include <quorate/driver/detail/recovery/index_skip.hpp>
+#include <quorate/driver/detail/recovery/lone_start.hpp>
+#include <quorate/driver/detail/recovery/lone_survivor.hpp>
+#include <quorate/driver/detail/snapshots/durability.hpp>
+#include <quorate/driver/detail/snapshots/saved_state.hpp>
+#include <quorate/driver/detail/snapshots/state_types.hpp>
+#include <quorate/driver/detail/start/completed_options.hpp>
+#include <quorate/driver/detail/start/directories.hpp>
+#include <quorate/driver/detail/start/restore_record.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
-#include <quorate/log_stores/store_directory.hpp>
+#include <quorate/log_stores/detail/store_directory.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/membership/configuration.hpp>
-#include <quorate/membership/configuration_text.hpp>
-#include <quorate/membership/successor.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/membership/detail/configuration_text.hpp>
+#include <quorate/membership/detail/successor.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/quorum_of.hpp>
-#include <quorate/quorums/other_kind.hpp>
+#include <quorate/quorums/detail/other_kind.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/term_policy.hpp>
@@ -56,7 +56,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// Makes a new cluster of a backup: one node, which others then join. The cluster has a UUID of its
 /// own. So members of the old one that come back are refused by it, as is right: they may have
@@ -632,6 +632,6 @@ std::pair<restored, failure> restore(From&&, node_options<Policies> const&, Othe
 
 }  // namespace quorate::inline v1::backups
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

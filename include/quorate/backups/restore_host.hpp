@@ -5,11 +5,11 @@
 
 #include <concepts>
 #include <map>
+#include <quorate/backups/detail/restored.hpp>
+#include <quorate/backups/detail/state_versions.hpp>
+#include <quorate/backups/detail/trial_load.hpp>
 #include <quorate/backups/restore_options.hpp>
-#include <quorate/backups/restored.hpp>
-#include <quorate/backups/state_versions.hpp>
-#include <quorate/backups/trial_load.hpp>
-#include <quorate/driver/lone_start.hpp>
+#include <quorate/driver/detail/recovery/lone_start.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/node/quorum_of.hpp>
@@ -25,7 +25,7 @@
 #endif
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::backups {
 
@@ -139,6 +139,6 @@ std::pair<restored_groups, failure> restore_host(std::string const& backup,
 
 }  // namespace quorate::inline v1::backups
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -4,7 +4,7 @@
 #define QUORATE_BACKUPS_RESTORE_OPTIONS_HPP
 
 #include <cstdint>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 #include <vector>

@@ -3,16 +3,16 @@
 #ifndef QUORATE_BACKUPS_SALVAGE_HPP
 #define QUORATE_BACKUPS_SALVAGE_HPP
 
+#include <quorate/backups/detail/log_salvager.hpp>
+#include <quorate/backups/detail/salvaged.hpp>
 #include <quorate/backups/file.hpp>
-#include <quorate/backups/log_salvager.hpp>
-#include <quorate/backups/salvaged.hpp>
-#include <quorate/driver/completed_options.hpp>
-#include <quorate/driver/machine/machine.hpp>
-#include <quorate/driver/machine/witness_turn.hpp>
-#include <quorate/driver/type_record.hpp>
+#include <quorate/driver/detail/machine/machine.hpp>
+#include <quorate/driver/detail/machine/witness_turn.hpp>
+#include <quorate/driver/detail/start/completed_options.hpp>
+#include <quorate/driver/detail/start/type_record.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/types.hpp>

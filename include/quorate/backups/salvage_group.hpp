@@ -3,8 +3,8 @@
 #ifndef QUORATE_BACKUPS_SALVAGE_GROUP_HPP
 #define QUORATE_BACKUPS_SALVAGE_GROUP_HPP
 
-#include <quorate/backups/salvaged.hpp>
-#include <quorate/driver/machine/machine.hpp>
+#include <quorate/backups/detail/salvaged.hpp>
+#include <quorate/driver/detail/machine/machine.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/state_machine.hpp>
@@ -20,7 +20,7 @@
 #endif
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::backups {
 
@@ -52,6 +52,6 @@ std::pair<salvaged, failure> salvage_group(host_options<Policies> options, group
 
 }  // namespace quorate::inline v1::backups
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

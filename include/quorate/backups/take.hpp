@@ -4,8 +4,8 @@
 #define QUORATE_BACKUPS_TAKE_HPP
 
 #include <boost/asio/compose.hpp>
-#include <quorate/driver/calls/backup_steps.hpp>
-#include <quorate/driver/calls/engine.hpp>
+#include <quorate/driver/detail/calls/backup_steps.hpp>
+#include <quorate/driver/detail/calls/engine.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/node.hpp>
 #include <quorate/snapshot_stores/files_or_memory.hpp>

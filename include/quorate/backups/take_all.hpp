@@ -7,8 +7,8 @@
 #include <boost/asio/cancellation_type.hpp>
 #include <concepts>
 #include <quorate/backups/take_all_options.hpp>
-#include <quorate/backups/take_all_steps.hpp>
 #include <quorate/host.hpp>
+#include <quorate/hosting/detail/take_all_steps.hpp>
 #include <string>
 #include <utility>
 

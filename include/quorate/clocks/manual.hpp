@@ -15,7 +15,7 @@
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::clocks {
 
@@ -153,6 +153,6 @@ private:
 
 }  // namespace quorate::inline v1::clocks
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

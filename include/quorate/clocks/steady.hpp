@@ -10,7 +10,7 @@
 #include <chrono>
 #include <cstdint>
 #include <quorate/clock.hpp>
-#include <quorate/clocks/steady_time.hpp>
+#include <quorate/clocks/detail/steady_time.hpp>
 #include <quorate/time.hpp>
 #include <utility>
 

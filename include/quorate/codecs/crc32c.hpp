@@ -27,7 +27,7 @@
 #endif
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// CRC-32C (Castagnoli), the checksum of every record and frame. It uses instructions of the
 /// CPU where there are some, and a table elsewhere. Both give the same number.
@@ -202,7 +202,7 @@ inline std::uint32_t crc32c(std::uint32_t crc, bytes_view data) {
 
 }  // namespace quorate::inline v1::codecs
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #undef QUORATE_CRC_TARGET
 #endif

@@ -7,15 +7,15 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
-#include <quorate/codecs/field_filter.hpp>
-#include <quorate/codecs/little_endian.hpp>
+#include <quorate/codecs/detail/field_filter.hpp>
+#include <quorate/detail/little_endian.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <string_view>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -147,6 +147,6 @@ private:
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <cstring>
 #include <memory>
-#include <quorate/codecs/block_cache.hpp>
-#include <quorate/codecs/field_filter.hpp>
-#include <quorate/codecs/little_endian.hpp>
+#include <quorate/codecs/detail/field_filter.hpp>
+#include <quorate/detail/block_cache.hpp>
+#include <quorate/detail/little_endian.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <span>
@@ -18,7 +18,7 @@
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -174,6 +174,6 @@ inline writer discarding_writer() {
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -9,27 +9,27 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
-#include <quorate/codecs/concat.hpp>
-#include <quorate/codecs/match.hpp>
-#include <quorate/codecs/prefetch.hpp>
-#include <quorate/driver/alarm.hpp>
-#include <quorate/driver/blocking_job.hpp>
-#include <quorate/driver/calls/engine.hpp>
-#include <quorate/driver/calls/requests.hpp>
-#include <quorate/driver/completed_options.hpp>
-#include <quorate/driver/context_link.hpp>
-#include <quorate/driver/edit_decision.hpp>
-#include <quorate/driver/hosting_traits.hpp>
-#include <quorate/driver/inbox.hpp>
-#include <quorate/driver/machine/machine.hpp>
-#include <quorate/driver/network.hpp>
-#include <quorate/driver/pilot_support.hpp>
-#include <quorate/driver/replica.hpp>
-#include <quorate/driver/snapshot_threads.hpp>
-#include <quorate/driver/sync_signal.hpp>
-#include <quorate/driver/waiters/proposals.hpp>
-#include <quorate/driver/waiters/status_waiters.hpp>
-#include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/detail/match.hpp>
+#include <quorate/detail/prefetch.hpp>
+#include <quorate/driver/detail/alarm.hpp>
+#include <quorate/driver/detail/autopilot/pilot_support.hpp>
+#include <quorate/driver/detail/blocking_job.hpp>
+#include <quorate/driver/detail/calls/engine.hpp>
+#include <quorate/driver/detail/calls/requests.hpp>
+#include <quorate/driver/detail/context_link.hpp>
+#include <quorate/driver/detail/disk/sync_signal.hpp>
+#include <quorate/driver/detail/hosted/hosting_traits.hpp>
+#include <quorate/driver/detail/inbox.hpp>
+#include <quorate/driver/detail/machine/machine.hpp>
+#include <quorate/driver/detail/members/edit_decision.hpp>
+#include <quorate/driver/detail/peers/network.hpp>
+#include <quorate/driver/detail/replica.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_threads.hpp>
+#include <quorate/driver/detail/start/completed_options.hpp>
+#include <quorate/driver/detail/waiters/proposals.hpp>
+#include <quorate/driver/detail/waiters/status_waiters.hpp>
+#include <quorate/driver/detail/waiters/told_error.hpp>
 #include <quorate/node/check_contracts.hpp>
 #include <quorate/node/check_policies.hpp>
 #include <quorate/node/options.hpp>
@@ -41,11 +41,11 @@
 #include <utility>
 // Policies that are derived from the default ones need their parts.
 #ifdef QUORATE_SEPARATE_COMPILATION
-#include <quorate/node/default_parts.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #endif
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::driver {
 
@@ -528,6 +528,6 @@ QUORATE_OF_ENGINE error_code engine<Policies>::query_threw(std::string_view what
 
 }  // namespace quorate::inline v1::driver
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -5,15 +5,15 @@
 
 #include <algorithm>
 #include <map>
-#include <quorate/codecs/concat.hpp>
-#include <quorate/driver/recovery_plan.hpp>
-#include <quorate/driver/stage_survival.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/driver/detail/recovery/recovery_plan.hpp>
+#include <quorate/driver/detail/recovery/stage_survival.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/hosting/detail/stopped_log.hpp>
 #include <quorate/hosting/options.hpp>
-#include <quorate/hosting/stopped_log.hpp>
 #include <quorate/membership/configuration.hpp>
-#include <quorate/membership/successor.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/membership/detail/successor.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #include <quorate/node/lost_quorum_report.hpp>
 #include <quorate/node/quorum_of.hpp>
 #include <quorate/types.hpp>
@@ -21,7 +21,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::hosting {
 
@@ -107,6 +107,6 @@ template <class Policies>
 
 }  // namespace quorate::inline v1::hosting
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,31 +10,31 @@
 #include <memory>
 #include <mutex>
 #include <optional>
-#include <quorate/driver/context_link.hpp>
-#include <quorate/driver/waiters/told_error.hpp>
-#include <quorate/hosting/catalog_hooks.hpp>
-#include <quorate/hosting/catch_up.hpp>
-#include <quorate/hosting/check_options.hpp>
-#include <quorate/hosting/compaction_planner.hpp>
-#include <quorate/hosting/diagnosis.hpp>
-#include <quorate/hosting/exposure_watch.hpp>
-#include <quorate/hosting/host_board.hpp>
-#include <quorate/hosting/host_calls.hpp>
+#include <quorate/driver/detail/context_link.hpp>
+#include <quorate/driver/detail/waiters/told_error.hpp>
+#include <quorate/hosting/detail/catalog_hooks.hpp>
+#include <quorate/hosting/detail/catch_up.hpp>
+#include <quorate/hosting/detail/check_options.hpp>
+#include <quorate/hosting/detail/compaction_planner.hpp>
+#include <quorate/hosting/detail/diagnosis.hpp>
+#include <quorate/hosting/detail/exposure_watch.hpp>
+#include <quorate/hosting/detail/host_board.hpp>
+#include <quorate/hosting/detail/host_calls.hpp>
+#include <quorate/hosting/detail/replica_node.hpp>
+#include <quorate/hosting/detail/replica_set.hpp>
+#include <quorate/hosting/detail/shared_log.hpp>
 #include <quorate/hosting/links.hpp>
 #include <quorate/hosting/options.hpp>
-#include <quorate/hosting/replica_node.hpp>
-#include <quorate/hosting/replica_set.hpp>
-#include <quorate/hosting/shared_log.hpp>
-#include <quorate/node/announced_address.hpp>
-#include <quorate/node/default_parts.hpp>
-#include <quorate/node/program_version.hpp>
+#include <quorate/node/detail/announced_address.hpp>
+#include <quorate/node/detail/default_parts.hpp>
+#include <quorate/node/detail/program_version.hpp>
 #include <string>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::hosting {
 
@@ -618,6 +618,6 @@ extern template class host_engine<default_policies>;
 
 }  // namespace quorate::inline v1::hosting
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

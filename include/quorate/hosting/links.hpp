@@ -15,27 +15,27 @@
 #include <map>
 #include <optional>
 #include <quorate/certificate_status.hpp>
-#include <quorate/driver/alarm.hpp>
-#include <quorate/driver/context_link.hpp>
-#include <quorate/hosting/catalog_peers.hpp>
-#include <quorate/hosting/group_sessions.hpp>
-#include <quorate/hosting/introduction.hpp>
-#include <quorate/hosting/kept_hellos.hpp>
-#include <quorate/hosting/link_budget.hpp>
-#include <quorate/hosting/link_distances.hpp>
-#include <quorate/hosting/link_listener.hpp>
-#include <quorate/hosting/link_table.hpp>
-#include <quorate/hosting/link_transport.hpp>
+#include <quorate/driver/detail/alarm.hpp>
+#include <quorate/driver/detail/context_link.hpp>
+#include <quorate/hosting/detail/catalog_peers.hpp>
+#include <quorate/hosting/detail/group_sessions.hpp>
+#include <quorate/hosting/detail/introduction.hpp>
+#include <quorate/hosting/detail/kept_hellos.hpp>
+#include <quorate/hosting/detail/link_budget.hpp>
+#include <quorate/hosting/detail/link_distances.hpp>
+#include <quorate/hosting/detail/link_listener.hpp>
+#include <quorate/hosting/detail/link_table.hpp>
+#include <quorate/hosting/detail/link_transport.hpp>
+#include <quorate/hosting/detail/peer_health.hpp>
+#include <quorate/hosting/detail/port_table.hpp>
+#include <quorate/hosting/detail/snapshot_turns.hpp>
+#include <quorate/hosting/detail/sweep_queue.hpp>
+#include <quorate/hosting/detail/tick_schedule.hpp>
+#include <quorate/hosting/detail/wake_budget.hpp>
+#include <quorate/hosting/detail/write_backlog.hpp>
 #include <quorate/hosting/options.hpp>
-#include <quorate/hosting/peer_health.hpp>
-#include <quorate/hosting/port_table.hpp>
-#include <quorate/hosting/snapshot_turns.hpp>
-#include <quorate/hosting/sweep_queue.hpp>
-#include <quorate/hosting/tick_schedule.hpp>
-#include <quorate/hosting/wake_budget.hpp>
-#include <quorate/hosting/write_backlog.hpp>
+#include <quorate/machines/detail/time/contact_clock.hpp>
 #include <quorate/options_of.hpp>
-#include <quorate/timing/contact_clock.hpp>
 #include <quorate/transport.hpp>
 #include <set>
 #include <string>
@@ -44,11 +44,11 @@
 #include <vector>
 // Policies that are derived from the default ones need their transport and their clock.
 #ifdef QUORATE_SEPARATE_HOST
-#include <quorate/node/default_parts.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #endif
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::hosting {
 
@@ -776,6 +776,6 @@ private:
 
 }  // namespace quorate::inline v1::hosting
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

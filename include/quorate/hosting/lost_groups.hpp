@@ -4,7 +4,7 @@
 #define QUORATE_HOSTING_LOST_GROUPS_HPP
 
 #include <map>
-#include <quorate/driver/lone_start.hpp>
+#include <quorate/driver/detail/recovery/lone_start.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/hosting/options.hpp>
 #include <quorate/node/lost_quorum_report.hpp>
@@ -19,7 +19,7 @@
 #endif
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -113,6 +113,6 @@ std::pair<lost_groups_report, failure> recover_lost_groups(host_options<Policies
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,7 +8,7 @@
 #include <map>
 #include <optional>
 #include <quorate/failure.hpp>
-#include <quorate/hosting/thread_share.hpp>
+#include <quorate/hosting/detail/thread_share.hpp>
 #include <quorate/node/check_policies.hpp>
 #include <quorate/node/policies.hpp>
 #include <quorate/options.hpp>

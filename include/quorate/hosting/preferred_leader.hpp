@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
 #include <vector>

@@ -9,10 +9,10 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/certificate_status.hpp>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/hosting/log_figures.hpp>
-#include <quorate/membership/places.hpp>
+#include <quorate/hosting/detail/log_figures.hpp>
+#include <quorate/membership/detail/places.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/space.hpp>
 #include <quorate/types.hpp>

@@ -7,8 +7,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/detail/optional_members.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/optional_members.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/space.hpp>
 #include <span>

@@ -8,14 +8,14 @@
 #include <cstdint>
 #include <limits>
 #include <quorate/log_store.hpp>
-#include <quorate/log_stores/log_image.hpp>
-#include <quorate/log_stores/memory_tail.hpp>
+#include <quorate/log_stores/detail/log_image.hpp>
+#include <quorate/log_stores/detail/memory_tail.hpp>
 #include <quorate/space.hpp>
 #include <string>
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::log_stores {
 
@@ -173,6 +173,6 @@ private:
 
 }  // namespace quorate::inline v1::log_stores
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

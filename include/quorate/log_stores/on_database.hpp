@@ -9,14 +9,14 @@
 #include <initializer_list>
 #include <memory>
 #include <optional>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/log_stores/database.hpp>
-#include <quorate/log_stores/database_calls.hpp>
-#include <quorate/log_stores/database_change.hpp>
-#include <quorate/log_stores/database_directory.hpp>
-#include <quorate/log_stores/database_rows.hpp>
-#include <quorate/log_stores/memory_tail.hpp>
+#include <quorate/log_stores/detail/database_calls.hpp>
+#include <quorate/log_stores/detail/database_change.hpp>
+#include <quorate/log_stores/detail/database_directory.hpp>
+#include <quorate/log_stores/detail/database_rows.hpp>
+#include <quorate/log_stores/detail/memory_tail.hpp>
 #include <quorate/space.hpp>
 #include <string>
 #include <string_view>
@@ -24,7 +24,7 @@
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::log_stores {
 
@@ -367,6 +367,6 @@ private:
 
 }  // namespace quorate::inline v1::log_stores
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -22,11 +22,11 @@
 #include <cstring>
 #include <memory>
 #include <optional>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/log_stores/detail/linux_uring.hpp>
+#include <quorate/log_stores/detail/posix_calls.hpp>
 #include <quorate/log_stores/files.hpp>
-#include <quorate/log_stores/linux_uring.hpp>
-#include <quorate/log_stores/posix_calls.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/space.hpp>
 #include <span>
@@ -41,7 +41,7 @@
 #endif
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::log_stores {
 
@@ -548,6 +548,6 @@ inline std::uint64_t posix_files::next_data(file const& f, std::uint64_t offset)
 
 }  // namespace quorate::inline v1::log_stores
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

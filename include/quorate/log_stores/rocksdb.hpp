@@ -7,7 +7,7 @@
 #include <rocksdb/write_batch.h>
 #include <cstdint>
 #include <memory>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/log_stores/database.hpp>
 #include <quorate/log_stores/on_database.hpp>
 #include <quorate/log_stores/system_files.hpp>
@@ -16,7 +16,7 @@
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::log_stores {
 
@@ -115,6 +115,6 @@ private:
 
 }  // namespace quorate::inline v1::log_stores
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

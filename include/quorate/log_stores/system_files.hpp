@@ -4,7 +4,7 @@
 #define QUORATE_LOG_STORES_SYSTEM_FILES_HPP
 
 #ifdef _WIN32
-#include <quorate/log_stores/windows_files.hpp>
+#include <quorate/log_stores/detail/windows_files.hpp>
 #else
 #include <quorate/log_stores/posix_files.hpp>
 #endif

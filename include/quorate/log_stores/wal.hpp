@@ -7,10 +7,10 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/log_store.hpp>
-#include <quorate/log_stores/batch_builder.hpp>
-#include <quorate/log_stores/disk_log.hpp>
+#include <quorate/log_stores/detail/batch_builder.hpp>
+#include <quorate/log_stores/detail/disk_log.hpp>
+#include <quorate/log_stores/detail/memory_tail.hpp>
 #include <quorate/log_stores/files.hpp>
-#include <quorate/log_stores/memory_tail.hpp>
 #include <quorate/log_stores/wal_options.hpp>
 #include <quorate/space.hpp>
 #include <string>

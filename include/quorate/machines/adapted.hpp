@@ -10,18 +10,18 @@
 #include <cstdint>
 #include <memory>
 #include <quorate/codec.hpp>
-#include <quorate/command_guards.hpp>
 #include <quorate/context.hpp>
 #include <quorate/known_types.hpp>
-#include <quorate/machines/check_types.hpp>
-#include <quorate/machines/deferred_batches.hpp>
-#include <quorate/machines/markers.hpp>
+#include <quorate/machines/detail/check_types.hpp>
+#include <quorate/machines/detail/command_guards.hpp>
+#include <quorate/machines/detail/deferred_batches.hpp>
+#include <quorate/machines/detail/markers.hpp>
+#include <quorate/machines/detail/tagged_result.hpp>
+#include <quorate/machines/detail/throw_if.hpp>
+#include <quorate/machines/detail/time/access.hpp>
 #include <quorate/machines/result_types.hpp>
-#include <quorate/machines/tagged_result.hpp>
-#include <quorate/machines/throw_if.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
-#include <quorate/timing/access.hpp>
 #include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
 #include <span>
@@ -32,7 +32,7 @@
 #include <variant>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::machines {
 
@@ -560,6 +560,6 @@ struct renewal<adapted<M>> {
 
 }  // namespace quorate::inline v1::machines
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

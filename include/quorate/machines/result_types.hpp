@@ -6,7 +6,7 @@
 #include <concepts>
 #include <quorate/codec.hpp>
 #include <quorate/context.hpp>
-#include <quorate/machines/markers.hpp>
+#include <quorate/machines/detail/markers.hpp>
 #include <quorate/turn_done.hpp>
 #include <quorate/types.hpp>
 #include <span>

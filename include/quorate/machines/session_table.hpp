@@ -9,17 +9,17 @@
 #include <numeric>
 #include <optional>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/fingerprint.hpp>
+#include <quorate/codecs/detail/fingerprint.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/machines/earlier_answers.hpp>
+#include <quorate/machines/detail/earlier_answers.hpp>
 #include <quorate/types.hpp>
 #include <string_view>
 #include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -374,6 +374,6 @@ private:
 
 }  // namespace quorate::inline v1::machines
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

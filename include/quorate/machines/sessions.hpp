@@ -13,20 +13,20 @@
 #include <memory>
 #include <optional>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/contents.hpp>
 #include <quorate/codecs/crc32c.hpp>
-#include <quorate/codecs/decodable.hpp>
-#include <quorate/codecs/encoding_buffer.hpp>
+#include <quorate/codecs/detail/contents.hpp>
+#include <quorate/codecs/detail/decodable.hpp>
+#include <quorate/codecs/detail/encoding_buffer.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/command_guards.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/machines/adapted.hpp>
+#include <quorate/machines/detail/command_guards.hpp>
+#include <quorate/machines/detail/tagged_result.hpp>
+#include <quorate/machines/detail/user_fields.hpp>
 #include <quorate/machines/result_types.hpp>
 #include <quorate/machines/session_records.hpp>
 #include <quorate/machines/session_table.hpp>
-#include <quorate/machines/tagged_result.hpp>
-#include <quorate/machines/user_fields.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/turn_done.hpp>
@@ -39,7 +39,7 @@
 #include <variant>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// Writes that are executed once, however often they are sent: `sessions<M>` is a state machine
 /// around yours. doc/applications.md shows it; `quorate::session` (node/session.hpp) is the client
@@ -673,6 +673,6 @@ struct renewal<sessions<M>> {
 
 }  // namespace quorate::inline v1::machines
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -7,14 +7,14 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/added_fields.hpp>
+#include <quorate/codecs/detail/added_fields.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/membership/era.hpp>
-#include <quorate/membership/placement.hpp>
+#include <quorate/membership/detail/era.hpp>
+#include <quorate/membership/detail/placement.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/detail/is_shipped.hpp>
 #include <quorate/quorums/id_list.hpp>
-#include <quorate/quorums/is_shipped.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
@@ -25,7 +25,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::membership {
 
@@ -387,6 +387,6 @@ inline member_number next_number_in(bytes_view bytes) {
 
 }  // namespace quorate::inline v1::membership
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,8 +10,8 @@
 #include <quorate/failure.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/membership/configuration.hpp>
-#include <quorate/membership/laws.hpp>
-#include <quorate/membership/rule_check.hpp>
+#include <quorate/membership/detail/laws.hpp>
+#include <quorate/membership/detail/rule_check.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
@@ -21,7 +21,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// How a membership becomes another one: through which configurations. That is decided on values,
 /// before anything is appended. Each configuration is one entry of the log. From each to the next
@@ -165,6 +165,6 @@ template <term_policy Terms, class Quorum>
 
 }  // namespace quorate::inline v1::membership
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/added_fields.hpp>
+#include <quorate/codecs/detail/added_fields.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/time.hpp>

@@ -9,10 +9,10 @@
 #include <quorate/analysis/analyze.hpp>
 #include <quorate/analysis/write_copies.hpp>
 #include <quorate/membership/configuration.hpp>
-#include <quorate/membership/configuration_text.hpp>
-#include <quorate/membership/deciders.hpp>
-#include <quorate/membership/failure_margin.hpp>
-#include <quorate/membership/laws.hpp>
+#include <quorate/membership/detail/configuration_text.hpp>
+#include <quorate/membership/detail/deciders.hpp>
+#include <quorate/membership/detail/failure_margin.hpp>
+#include <quorate/membership/detail/laws.hpp>
 #include <quorate/membership/plan.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/finding.hpp>

@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/added_fields.hpp>
+#include <quorate/codecs/detail/added_fields.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>

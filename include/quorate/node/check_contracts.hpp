@@ -11,7 +11,7 @@
 #include <quorate/node/quorum_of.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/lease.hpp>
+#include <quorate/quorums/detail/lease.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/term_policy.hpp>

@@ -4,16 +4,16 @@
 #define QUORATE_NODE_LOST_QUORUM_HPP
 
 #include <optional>
-#include <quorate/driver/lone_start.hpp>
-#include <quorate/driver/recovery_plan.hpp>
-#include <quorate/driver/stage_survival.hpp>
-#include <quorate/driver/store_lane.hpp>
+#include <quorate/driver/detail/disk/store_lane.hpp>
+#include <quorate/driver/detail/recovery/lone_start.hpp>
+#include <quorate/driver/detail/recovery/recovery_plan.hpp>
+#include <quorate/driver/detail/recovery/stage_survival.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #include <quorate/node/lost_quorum_report.hpp>
 #include <quorate/node/quorum_of.hpp>
-#include <quorate/quorums/other_kind.hpp>
+#include <quorate/quorums/detail/other_kind.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 

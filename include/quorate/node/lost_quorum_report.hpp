@@ -3,7 +3,7 @@
 #ifndef QUORATE_NODE_LOST_QUORUM_REPORT_HPP
 #define QUORATE_NODE_LOST_QUORUM_REPORT_HPP
 
-#include <quorate/codecs/added_fields.hpp>
+#include <quorate/codecs/detail/added_fields.hpp>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/shared_bytes.hpp>

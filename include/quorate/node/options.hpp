@@ -11,11 +11,11 @@
 #include <quorate/entry_run.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/fwd.hpp>
-#include <quorate/node/announced_address.hpp>
 #include <quorate/node/check_policies.hpp>
-#include <quorate/node/file_policies.hpp>
+#include <quorate/node/detail/announced_address.hpp>
+#include <quorate/node/detail/file_policies.hpp>
+#include <quorate/node/detail/rule.hpp>
 #include <quorate/node/quorum_of.hpp>
-#include <quorate/node/rule.hpp>
 #include <quorate/options.hpp>
 #include <quorate/options_of.hpp>
 #include <quorate/time.hpp>

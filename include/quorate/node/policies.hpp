@@ -4,7 +4,7 @@
 #define QUORATE_NODE_POLICIES_HPP
 
 #include <boost/asio/io_context.hpp>
-#include <quorate/clocks/steady_time.hpp>
+#include <quorate/clocks/detail/steady_time.hpp>
 #include <quorate/fwd.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/log_stores/wal_options.hpp>
@@ -16,7 +16,7 @@
 #include <quorate/term_policy.hpp>
 #include <quorate/transports/tcp_options.hpp>
 #ifndef QUORATE_SEPARATE_COMPILATION
-#include <quorate/node/default_parts.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #endif
 
 namespace quorate::inline v1 {

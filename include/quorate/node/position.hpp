@@ -7,8 +7,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>

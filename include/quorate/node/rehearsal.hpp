@@ -7,25 +7,25 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/clocks/steady.hpp>
-#include <quorate/codecs/concat.hpp>
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/driver/completed_options.hpp>
-#include <quorate/driver/machine/machine.hpp>
-#include <quorate/driver/machine/state_checksum.hpp>
-#include <quorate/driver/machine/witness_turn.hpp>
-#include <quorate/driver/rules_of.hpp>
-#include <quorate/driver/snapshots/snapshot_shelf.hpp>
-#include <quorate/driver/store_checks.hpp>
-#include <quorate/driver/stored_rules.hpp>
-#include <quorate/driver/type_record.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/driver/detail/disk/store_checks.hpp>
+#include <quorate/driver/detail/machine/machine.hpp>
+#include <quorate/driver/detail/machine/state_checksum.hpp>
+#include <quorate/driver/detail/machine/witness_turn.hpp>
+#include <quorate/driver/detail/rules_of.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/detail/start/completed_options.hpp>
+#include <quorate/driver/detail/start/stored_rules.hpp>
+#include <quorate/driver/detail/start/type_record.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
-#include <quorate/membership/era.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/membership/detail/era.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/time.hpp>
@@ -37,7 +37,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// Before an upgrade: the old and the new program apply a copy of a real log, and the first command
 /// that they take otherwise is shown (doc/upgrading.md).
@@ -255,6 +255,6 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,10 +15,10 @@
 #include <memory>
 #include <optional>
 #include <quorate/clocks/steady.hpp>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/driver/calls/engine_access.hpp>
-#include <quorate/driver/calls/initiations.hpp>
-#include <quorate/driver/calls/operation.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/driver/detail/calls/engine_access.hpp>
+#include <quorate/driver/detail/calls/initiations.hpp>
+#include <quorate/driver/detail/calls/operation.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/fwd.hpp>
@@ -28,7 +28,7 @@
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -314,6 +314,6 @@ auto async_propose_until(Node& node, Command command, retries::time_limit patien
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

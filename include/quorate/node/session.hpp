@@ -7,7 +7,7 @@
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <cstdint>
 #include <optional>
-#include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/detail/calls/initiations.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/machines/session_table.hpp>

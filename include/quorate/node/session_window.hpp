@@ -8,10 +8,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/core/ring.hpp>
+#include <quorate/detail/ring.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
-#include <quorate/machines/earlier_answers.hpp>
+#include <quorate/machines/detail/earlier_answers.hpp>
 #include <quorate/machines/session_table.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/node/retry.hpp>
@@ -19,7 +19,7 @@
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -45,8 +45,8 @@ namespace quorate::inline v1 {
 /// ones until its number is resent with `std::nullopt` as the command. The outcome is then
 /// `given_up`, or `executed` if the original already ran.
 ///
-/// The cluster limits how many earlier results it keeps (machines/earlier_answers.hpp). To make
-/// room, it evicts sessions that hold such results and have been idle for a minute.
+/// The cluster limits how many earlier results it keeps (machines/detail/earlier_answers.hpp). To
+/// make room, it evicts sessions that hold such results and have been idle for a minute.
 class session_window {
 public:
     enum class action : std::uint8_t {
@@ -294,6 +294,6 @@ private:
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

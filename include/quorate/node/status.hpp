@@ -5,7 +5,7 @@
 
 #include <cstdint>
 #include <quorate/certificate_status.hpp>
-#include <quorate/core/on_demand.hpp>
+#include <quorate/detail/on_demand.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/node/autopilot_status.hpp>

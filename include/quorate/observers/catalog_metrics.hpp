@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <quorate/cataloging/status.hpp>
-#include <quorate/observers/exposition.hpp>
+#include <quorate/observers/detail/exposition.hpp>
 
 namespace quorate::inline v1::observers {
 

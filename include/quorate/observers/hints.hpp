@@ -4,7 +4,7 @@
 #define QUORATE_OBSERVERS_HINTS_HPP
 
 #include <cstdio>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/observer.hpp>
 #include <string>
 #include <string_view>

@@ -5,7 +5,7 @@
 
 #include <cstdint>
 #include <quorate/hosting/status.hpp>
-#include <quorate/observers/exposition.hpp>
+#include <quorate/observers/detail/exposition.hpp>
 #include <quorate/observers/metrics.hpp>
 #include <quorate/version.hpp>
 #include <string>

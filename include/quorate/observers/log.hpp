@@ -5,12 +5,12 @@
 
 #include <chrono>
 #include <cstdint>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
+#include <quorate/observers/detail/repeated_lines.hpp>
 #include <quorate/observers/hints.hpp>
-#include <quorate/observers/repeated_lines.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>

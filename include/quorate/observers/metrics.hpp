@@ -9,11 +9,11 @@
 #include <cstdint>
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/node/autopilot_status.hpp>
-#include <quorate/node/program_version.hpp>
+#include <quorate/node/detail/program_version.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
-#include <quorate/observers/exposition.hpp>
-#include <quorate/observers/time_histogram.hpp>
+#include <quorate/observers/detail/exposition.hpp>
+#include <quorate/observers/detail/time_histogram.hpp>
 #include <quorate/types.hpp>
 #include <quorate/version.hpp>
 #include <string>

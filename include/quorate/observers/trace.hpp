@@ -6,12 +6,12 @@
 #include <boost/core/no_exceptions_support.hpp>
 #include <cstdint>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/detail/optional_members.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/observer.hpp>
-#include <quorate/observers/text.hpp>
-#include <quorate/optional_members.hpp>
+#include <quorate/observers/detail/text.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <string>

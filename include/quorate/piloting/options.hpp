@@ -8,13 +8,13 @@
 #include <cstdint>
 #include <quorate/failure.hpp>
 #include <quorate/membership/configuration.hpp>
-#include <quorate/membership/placement.hpp>
+#include <quorate/membership/detail/placement.hpp>
 #include <quorate/time.hpp>
 #include <string>
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -66,6 +66,6 @@ inline duration tick_of(autopilot_options const& o) {
 
 }  // namespace quorate::inline v1::piloting
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,13 +10,13 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/commit_index.hpp>
-#include <quorate/quorums/composed_name.hpp>
+#include <quorate/quorums/detail/commit_index.hpp>
+#include <quorate/quorums/detail/composed_name.hpp>
+#include <quorate/quorums/detail/other_kind.hpp>
+#include <quorate/quorums/detail/parts.hpp>
+#include <quorate/quorums/detail/refuse.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/intersection.hpp>
-#include <quorate/quorums/other_kind.hpp>
-#include <quorate/quorums/parts.hpp>
-#include <quorate/quorums/refuse.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <stdexcept>
@@ -26,7 +26,7 @@
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::quorums {
 
@@ -150,6 +150,6 @@ private:
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,9 +8,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/optional_members.hpp>
+#include <quorate/detail/optional_members.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/slot_map.hpp>
+#include <quorate/quorums/detail/slot_map.hpp>
 #include <span>
 
 namespace quorate::inline v1::quorums {

@@ -6,8 +6,8 @@
 #include <array>
 #include <cstddef>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/detail/slot_map.hpp>
 #include <quorate/quorums/id_list.hpp>
-#include <quorate/quorums/slot_map.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
 #include <span>

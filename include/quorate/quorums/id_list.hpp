@@ -13,7 +13,7 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/refuse.hpp>
+#include <quorate/quorums/detail/refuse.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
 #include <span>

@@ -5,13 +5,13 @@
 
 #include <cstddef>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/detail/gate_meeting.hpp>
+#include <quorate/quorums/detail/refuse.hpp>
+#include <quorate/quorums/detail/slot_map.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/quorums/finding.hpp>
-#include <quorate/quorums/gate_meeting.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/ground.hpp>
-#include <quorate/quorums/refuse.hpp>
-#include <quorate/quorums/slot_map.hpp>
-#include <quorate/quorums/truth_table.hpp>
 #include <ranges>
 #include <stdexcept>
 #include <type_traits>

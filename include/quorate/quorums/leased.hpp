@@ -9,13 +9,13 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/commit_index.hpp>
-#include <quorate/quorums/composed_name.hpp>
+#include <quorate/quorums/detail/commit_index.hpp>
+#include <quorate/quorums/detail/composed_name.hpp>
+#include <quorate/quorums/detail/lease.hpp>
+#include <quorate/quorums/detail/other_kind.hpp>
+#include <quorate/quorums/detail/refuse.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
-#include <quorate/quorums/lease.hpp>
-#include <quorate/quorums/other_kind.hpp>
-#include <quorate/quorums/refuse.hpp>
 #include <quorate/time.hpp>
 #include <stdexcept>
 #include <string>
@@ -34,7 +34,7 @@ namespace quorate::inline v1 {
 
 /// Decides as `Rule` does, and lets the leader answer reads without asking anybody: for so long
 /// after it has made its newest committed entry. So whoever leads next commits nothing before that
-/// time is over, and a quarter of it more (core/lease.hpp, doc/applications.md).
+/// time is over, and a quarter of it more (core/detail/lease.hpp, doc/applications.md).
 ///
 /// This trusts clocks: none may run a tenth too fast or too slow, nor stand still while the machine
 /// sleeps. So the node needs a clock that counts sleep, such as `clocks::boottime`.

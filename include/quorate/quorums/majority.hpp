@@ -11,10 +11,10 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/commit_index.hpp>
+#include <quorate/quorums/detail/commit_index.hpp>
+#include <quorate/quorums/detail/other_kind.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
-#include <quorate/quorums/other_kind.hpp>
 #include <quorate/types.hpp>
 #include <ranges>
 #include <span>

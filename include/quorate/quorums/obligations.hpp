@@ -8,12 +8,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/detail/refuse.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/quorums/finding.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/ground.hpp>
 #include <quorate/quorums/intersection.hpp>
-#include <quorate/quorums/refuse.hpp>
-#include <quorate/quorums/truth_table.hpp>
 #include <quorate/term_policy.hpp>
 #include <ranges>
 #include <span>
@@ -23,7 +23,7 @@
 #include <type_traits>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// The laws that a quorum system owes, alone under a term policy and in a change to another system.
 /// For each law that is broken, two sets of nodes show it. R is what commits, E what elects. The
@@ -333,6 +333,6 @@ consteval bool check_fixed_quorum() {
 
 }  // namespace quorate::inline v1::quorums
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,10 +8,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/optional_members.hpp>
+#include <quorate/detail/optional_members.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/any_of.hpp>
+#include <quorate/quorums/detail/slot_map.hpp>
 #include <quorate/quorums/dual.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/hierarchical.hpp>
@@ -20,7 +21,6 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
 #include <quorate/quorums/sets.hpp>
-#include <quorate/quorums/slot_map.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/quorums/tie_break.hpp>
 #include <quorate/quorums/weighted.hpp>
@@ -30,7 +30,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -206,6 +206,6 @@ std::optional<Q> renamed(Q const& q, std::span<renaming const> all) {
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,14 +10,14 @@
 #include <initializer_list>
 #include <optional>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/detail/refuse.hpp>
+#include <quorate/quorums/detail/tree_builder.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/ground.hpp>
 #include <quorate/quorums/id_list.hpp>
 #include <quorate/quorums/obligations.hpp>
-#include <quorate/quorums/refuse.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
-#include <quorate/quorums/tree_builder.hpp>
-#include <quorate/quorums/truth_table.hpp>
 #include <quorate/quorums/votes.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>
@@ -29,7 +29,7 @@
 #include <type_traits>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// A quorum rule as one function (doc/quorums.md).
 namespace quorate::inline v1::quorums {
@@ -287,6 +287,6 @@ constexpr threshold_tree rule_of(Members const& members, Commits commits, Elects
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,16 +12,16 @@
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/quorums/commit_index.hpp>
+#include <quorate/quorums/detail/commit_index.hpp>
+#include <quorate/quorums/detail/other_kind.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
-#include <quorate/quorums/other_kind.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string_view>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -127,6 +127,6 @@ private:
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

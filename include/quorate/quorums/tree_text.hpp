@@ -8,10 +8,10 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/detail/slot_map.hpp>
 #include <quorate/quorums/finding.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
-#include <quorate/quorums/slot_map.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string>

@@ -9,8 +9,8 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/quorums/id_list.hpp>
-#include <quorate/quorums/truth_table.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string_view>

@@ -4,7 +4,7 @@
 #define QUORATE_RAW_OPTIONS_HPP
 
 #include <cstdint>
-#include <quorate/codecs/added_fields.hpp>
+#include <quorate/codecs/detail/added_fields.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/options.hpp>
 #include <quorate/types.hpp>
@@ -12,7 +12,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -102,6 +102,6 @@ namespace quorate::inline v1::raw {
 
 }  // namespace quorate::inline v1::raw
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -5,18 +5,18 @@
 
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/concat.hpp>
-#include <quorate/codecs/printable.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/detail/printable.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/log_stores/log_outline.hpp>
-#include <quorate/raw/import.hpp>
-#include <quorate/raw/key_index.hpp>
+#include <quorate/log_stores/detail/log_outline.hpp>
+#include <quorate/raw/detail/import.hpp>
+#include <quorate/raw/detail/key_index.hpp>
+#include <quorate/raw/detail/record.hpp>
 #include <quorate/raw/options.hpp>
-#include <quorate/raw/record.hpp>
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::raw {
 
@@ -206,6 +206,6 @@ private:
 
 }  // namespace quorate::inline v1
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,11 +3,11 @@
 #ifndef QUORATE_SERVICE_NODE_PORTS_SRC_HPP
 #define QUORATE_SERVICE_NODE_PORTS_SRC_HPP
 
-#include <quorate/service/admin/admin_service.hpp>
-#include <quorate/service/admin/metrics_port.hpp>
-#include <quorate/service/json/mapping.hpp>
-#include <quorate/service/machine/machine_service.hpp>
-#include <quorate/service/process/start_autopilot.hpp>
+#include <quorate/service/detail/admin/admin_service.hpp>
+#include <quorate/service/detail/admin/metrics_port.hpp>
+#include <quorate/service/detail/json/mapping.hpp>
+#include <quorate/service/detail/machine/machine_service.hpp>
+#include <quorate/service/detail/process/start_autopilot.hpp>
 
 /// The part of src.hpp that a single node needs. `quorate::serve` compiles only this part.
 namespace quorate::inline v1::service {

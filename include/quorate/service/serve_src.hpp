@@ -7,8 +7,8 @@
 /// them once: it includes this header in one file, and defines QUORATE_SEPARATE_SERVE and
 /// QUORATE_SEPARATE_COMPILATION in all. The CMake target `quorate::serve` does that.
 #include <quorate/driver/engine.hpp>
-#include <quorate/node/default_parts.hpp>
-#include <quorate/service/process/serve_main.hpp>
+#include <quorate/node/detail/default_parts.hpp>
+#include <quorate/service/detail/process/serve_main.hpp>
 #include <quorate/service/process/serve_policies.hpp>
 
 template class quorate::driver::engine<quorate::serve_policies>;

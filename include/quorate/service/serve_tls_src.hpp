@@ -5,8 +5,8 @@
 
 /// What serve_src.hpp is, for `serve<M, with_tls>` and the CMake target `quorate::serve_tls`.
 #include <quorate/driver/engine.hpp>
-#include <quorate/node/default_parts.hpp>
-#include <quorate/service/process/serve_main.hpp>
+#include <quorate/node/detail/default_parts.hpp>
+#include <quorate/service/detail/process/serve_main.hpp>
 #include <quorate/service/process/serve_tls_policies.hpp>
 
 template class quorate::driver::engine<quorate::serve_tls_policies>;

@@ -6,7 +6,7 @@
 /// The HTTP ports, their routes, the JSON mapping and a server's autopilot, for a program that
 /// compiles them once: it includes this header in one file, and defines QUORATE_SEPARATE_SERVICE in
 /// all. The CMake target `quorate::service` does that (doc/admin.md).
-#include <quorate/service/host_ports_src.hpp>
+#include <quorate/service/detail/host_ports_src.hpp>
 #include <quorate/service/node_ports_src.hpp>
 
 #endif

@@ -12,9 +12,9 @@
 #include <deque>
 #include <memory>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/driver/machine/machine.hpp>
-#include <quorate/driver/rules_of.hpp>
-#include <quorate/driver/snapshots/snapshot_shelf.hpp>
+#include <quorate/driver/detail/machine/machine.hpp>
+#include <quorate/driver/detail/rules_of.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_shelf.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/node.hpp>
@@ -22,22 +22,22 @@
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/shared_bytes.hpp>
-#include <quorate/sim/client_calls.hpp>
-#include <quorate/sim/clock.hpp>
-#include <quorate/sim/cluster_options.hpp>
-#include <quorate/sim/disk.hpp>
-#include <quorate/sim/executor.hpp>
-#include <quorate/sim/history.hpp>
-#include <quorate/sim/host.hpp>
-#include <quorate/sim/ledger.hpp>
-#include <quorate/sim/liveness.hpp>
-#include <quorate/sim/membership_operator.hpp>
-#include <quorate/sim/network.hpp>
-#include <quorate/sim/oracles.hpp>
-#include <quorate/sim/policies.hpp>
+#include <quorate/sim/detail/client_calls.hpp>
+#include <quorate/sim/detail/clock.hpp>
+#include <quorate/sim/detail/cluster_options.hpp>
+#include <quorate/sim/detail/disk.hpp>
+#include <quorate/sim/detail/executor.hpp>
+#include <quorate/sim/detail/history.hpp>
+#include <quorate/sim/detail/host.hpp>
+#include <quorate/sim/detail/ledger.hpp>
+#include <quorate/sim/detail/liveness.hpp>
+#include <quorate/sim/detail/membership_operator.hpp>
+#include <quorate/sim/detail/network.hpp>
+#include <quorate/sim/detail/oracles.hpp>
+#include <quorate/sim/detail/policies.hpp>
+#include <quorate/sim/detail/witness_laws.hpp>
+#include <quorate/sim/detail/world.hpp>
 #include <quorate/sim/subject.hpp>
-#include <quorate/sim/witness_laws.hpp>
-#include <quorate/sim/world.hpp>
 #include <quorate/work_progress.hpp>
 #include <string>
 #include <type_traits>
@@ -45,7 +45,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::sim {
 
@@ -591,6 +591,6 @@ using cluster = basic_cluster<>;
 
 }  // namespace quorate::inline v1::sim
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -5,7 +5,7 @@
 
 #include <cassert>
 #include <cstdint>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/time.hpp>
 #include <type_traits>
 

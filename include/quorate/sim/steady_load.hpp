@@ -9,7 +9,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/sim/cluster.hpp>
-#include <quorate/sim/cluster_options.hpp>
+#include <quorate/sim/detail/cluster_options.hpp>
 #include <quorate/sim/random.hpp>
 #include <quorate/sim/subject.hpp>
 #include <quorate/time.hpp>
@@ -18,7 +18,7 @@
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::sim {
 
@@ -146,6 +146,6 @@ private:
 
 }  // namespace quorate::inline v1::sim
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -7,9 +7,9 @@
 #include <optional>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/quorums/majority.hpp>
+#include <quorate/sim/detail/registers.hpp>
+#include <quorate/sim/detail/workload.hpp>
 #include <quorate/sim/random.hpp>
-#include <quorate/sim/registers.hpp>
-#include <quorate/sim/workload.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/term_policy.hpp>
 #include <quorate/types.hpp>

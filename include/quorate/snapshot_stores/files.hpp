@@ -7,20 +7,20 @@
 #include <concepts>
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/snapshot_store.hpp>
-#include <quorate/snapshot_stores/chunk_order.hpp>
-#include <quorate/snapshot_stores/conversion.hpp>
-#include <quorate/snapshot_stores/file_draft.hpp>
-#include <quorate/snapshot_stores/file_format.hpp>
+#include <quorate/snapshot_stores/detail/chunk_order.hpp>
+#include <quorate/snapshot_stores/detail/conversion.hpp>
+#include <quorate/snapshot_stores/detail/file_draft.hpp>
+#include <quorate/snapshot_stores/detail/file_format.hpp>
+#include <quorate/snapshot_stores/detail/file_source.hpp>
+#include <quorate/snapshot_stores/detail/linked_ranges.hpp>
+#include <quorate/snapshot_stores/detail/shelf.hpp>
 #include <quorate/snapshot_stores/file_options.hpp>
-#include <quorate/snapshot_stores/file_source.hpp>
-#include <quorate/snapshot_stores/linked_ranges.hpp>
-#include <quorate/snapshot_stores/shelf.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>
@@ -28,7 +28,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::snapshot_stores {
 
@@ -294,6 +294,6 @@ failure files<Files>::publish(draft const& d, snapshot_id const& id) {
 
 }  // namespace quorate::inline v1::snapshot_stores
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

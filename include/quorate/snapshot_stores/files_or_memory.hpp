@@ -5,12 +5,12 @@
 
 #include <concepts>
 #include <cstdint>
-#include <quorate/codecs/match.hpp>
+#include <quorate/detail/match.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/snapshot_store.hpp>
+#include <quorate/snapshot_stores/detail/file_source.hpp>
 #include <quorate/snapshot_stores/file_options.hpp>
-#include <quorate/snapshot_stores/file_source.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <quorate/types.hpp>

@@ -11,8 +11,8 @@
 #include <quorate/failure.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/snapshot_store.hpp>
-#include <quorate/snapshot_stores/chunk_order.hpp>
-#include <quorate/snapshot_stores/shelf.hpp>
+#include <quorate/snapshot_stores/detail/chunk_order.hpp>
+#include <quorate/snapshot_stores/detail/shelf.hpp>
 #include <quorate/types.hpp>
 #include <utility>
 #include <vector>

@@ -12,7 +12,7 @@
 #include <cstddef>
 #include <optional>
 #include <quorate/clock.hpp>
-#include <quorate/testing/finding_list.hpp>
+#include <quorate/testing/detail/finding_list.hpp>
 #include <quorate/time.hpp>
 #include <string>
 #include <thread>
@@ -20,7 +20,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// Checks what every clock must do. The result is a list of findings; an empty list is good. There
 /// is no test framework inside, so any framework can print the list.
@@ -416,6 +416,6 @@ std::vector<std::string> clock_suite(Clock clock, Advance advance = {}) {
 
 }  // namespace quorate::inline v1::testing
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,9 @@
 #include <exception>
 #include <optional>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/testing/finding_list.hpp>
-#include <quorate/testing/piece_source.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/testing/detail/finding_list.hpp>
+#include <quorate/testing/detail/piece_source.hpp>
 #include <string>
 #include <utility>
 #include <vector>

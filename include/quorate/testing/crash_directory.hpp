@@ -12,7 +12,7 @@
 #include <map>
 #include <mutex>
 #include <optional>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <set>
 #include <sstream>
 #include <string>
@@ -22,7 +22,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::testing {
 
@@ -236,6 +236,6 @@ inline int simulated_sync(int descriptor) {
 
 }  // namespace quorate::inline v1::testing
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

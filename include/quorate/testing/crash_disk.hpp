@@ -10,7 +10,7 @@
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/files.hpp>
 #include <quorate/shared_bytes.hpp>
-#include <quorate/testing/memory_disk.hpp>
+#include <quorate/testing/detail/memory_disk.hpp>
 #include <set>
 #include <span>
 #include <string>
@@ -18,7 +18,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// A disk for crash tests. It can die before or in the middle of any operation, let any operation
 /// fail, and lose any chosen subset of what was not synced. `crash_files` is the file policy over
@@ -280,6 +280,6 @@ static_assert(log_stores::files<crash_files> && log_stores::direct_files<crash_f
 
 }  // namespace quorate::inline v1::testing
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -7,12 +7,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
-#include <quorate/codecs/utf8_path.hpp>
+#include <quorate/detail/utf8_path.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/log_stores/database_calls.hpp>
-#include <quorate/testing/database_probe.hpp>
-#include <quorate/testing/file_size_limit.hpp>
+#include <quorate/log_stores/detail/database_calls.hpp>
+#include <quorate/testing/detail/database_probe.hpp>
+#include <quorate/testing/detail/file_size_limit.hpp>
 #include <string>
 #include <string_view>
 #include <system_error>

@@ -8,17 +8,17 @@
 #include <cstdint>
 #include <cstring>
 #include <quorate/log_store.hpp>
-#include <quorate/testing/finding_list.hpp>
-#include <quorate/testing/log_facts.hpp>
-#include <quorate/testing/log_store_model.hpp>
-#include <quorate/testing/log_store_probe.hpp>
-#include <quorate/testing/scenario.hpp>
+#include <quorate/testing/detail/finding_list.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
+#include <quorate/testing/detail/log_store_model.hpp>
+#include <quorate/testing/detail/log_store_probe.hpp>
+#include <quorate/testing/detail/scenario.hpp>
 #include <string>
 #include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// Checks what every log store must do. The result is a list of findings; an empty list is good.
 /// There is no test framework inside, so any framework can print the list.
@@ -611,6 +611,6 @@ std::vector<std::string> log_store_suite(Make make) {
 
 }  // namespace quorate::inline v1::testing
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

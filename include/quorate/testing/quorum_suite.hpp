@@ -9,22 +9,22 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/reader.hpp>
-#include <quorate/codecs/splitmix64.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/quorum_kind.hpp>
+#include <quorate/detail/quorum_kind.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/quorum_system.hpp>
+#include <quorate/quorums/detail/lease.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/id_list.hpp>
-#include <quorate/quorums/lease.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/term_policy.hpp>
-#include <quorate/testing/finding_list.hpp>
+#include <quorate/testing/detail/finding_list.hpp>
 #include <ranges>
 #include <string>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// Checks what every quorum system must do. The result is a list of findings; an empty list is
 /// good. There is no test framework inside, so any framework can print the list.
@@ -215,6 +215,6 @@ std::vector<std::string> quorum_suite(Q const& q, std::uint64_t seed = 1) {
 
 }  // namespace quorate::inline v1::testing
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,17 +13,17 @@
 #include <filesystem>
 #include <map>
 #include <optional>
-#include <quorate/codecs/concat.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/raw_node.hpp>
 #include <quorate/testing/crash_directory.hpp>
-#include <quorate/testing/raw_laws.hpp>
+#include <quorate/testing/detail/raw_laws.hpp>
 #include <string>
 #include <utility>
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::testing {
 
@@ -339,6 +339,6 @@ std::vector<std::string> raw_node_suite(std::filesystem::path const& directory,
 
 }  // namespace quorate::inline v1::testing
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -9,9 +9,9 @@
 #include <quorate/failure.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/crash_strikes.hpp>
-#include <quorate/testing/scenario.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/crash_strikes.hpp>
+#include <quorate/testing/detail/scenario.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <type_traits>

@@ -9,10 +9,10 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/snapshot_store.hpp>
-#include <quorate/testing/finding_list.hpp>
-#include <quorate/testing/log_facts.hpp>
-#include <quorate/testing/scenario.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/finding_list.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
+#include <quorate/testing/detail/scenario.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <utility>

@@ -11,14 +11,14 @@
 #include <exception>
 #include <optional>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/machines/adapted.hpp>
+#include <quorate/machines/detail/time/access.hpp>
 #include <quorate/state_machine.hpp>
-#include <quorate/testing/finding_list.hpp>
-#include <quorate/testing/piece_source.hpp>
-#include <quorate/testing/saved_state.hpp>
-#include <quorate/testing/time_stamps.hpp>
-#include <quorate/timing/access.hpp>
+#include <quorate/testing/detail/finding_list.hpp>
+#include <quorate/testing/detail/piece_source.hpp>
+#include <quorate/testing/detail/saved_state.hpp>
+#include <quorate/testing/detail/time_stamps.hpp>
 #include <quorate/turn_done.hpp>
 #include <span>
 #include <string>
@@ -28,7 +28,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// Checks what every state machine must do. The result is a list of findings; an empty list is
 /// good. There is no test framework inside, so any framework can print the list.
@@ -522,6 +522,6 @@ std::vector<std::string> state_machine_suite(Make make, std::vector<Command> con
 
 }  // namespace quorate::inline v1::testing
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <boost/throw_exception.hpp>
 #include <quorate/cluster_time.hpp>
-#include <quorate/command_guards.hpp>
 #include <quorate/machines/adapted.hpp>
+#include <quorate/machines/detail/command_guards.hpp>
 #include <quorate/machines/result_types.hpp>
 #include <quorate/state_machine.hpp>
-#include <quorate/testing/time_stamps.hpp>
+#include <quorate/testing/detail/time_stamps.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <quorate/with_time.hpp>
@@ -20,7 +20,7 @@
 #include <utility>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::testing {
 
@@ -118,6 +118,6 @@ private:
 
 }  // namespace quorate::inline v1::testing
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,7 +10,7 @@
 #include <map>
 #include <quorate/failure.hpp>
 #include <quorate/transport.hpp>
-#include <quorate/transports/frame.hpp>
+#include <quorate/transports/detail/frame.hpp>
 #include <quorate/transports/in_process_hub.hpp>
 #include <string>
 #include <utility>

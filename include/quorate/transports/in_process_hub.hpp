@@ -14,7 +14,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/transport.hpp>
-#include <quorate/transports/handshake.hpp>
+#include <quorate/transports/detail/handshake.hpp>
 #include <set>
 #include <string>
 #include <utility>
@@ -22,7 +22,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::transports {
 
@@ -331,6 +331,6 @@ private:
 
 }  // namespace quorate::inline v1::transports
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

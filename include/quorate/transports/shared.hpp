@@ -6,9 +6,9 @@
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/machines/detail/time/contact_clock.hpp>
 #include <quorate/space.hpp>
 #include <quorate/time.hpp>
-#include <quorate/timing/contact_clock.hpp>
 #include <quorate/transport.hpp>
 #include <string>
 #include <utility>

@@ -5,8 +5,8 @@
 
 #ifndef _WIN32
 
+#include <quorate/transports/detail/supplied_socket.hpp>
 #include <quorate/transports/supplied_inbox.hpp>
-#include <quorate/transports/supplied_socket.hpp>
 #include <quorate/transports/tcp.hpp>
 #include <string>
 #include <type_traits>

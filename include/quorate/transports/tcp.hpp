@@ -3,10 +3,10 @@
 #ifndef QUORATE_TRANSPORTS_TCP_HPP
 #define QUORATE_TRANSPORTS_TCP_HPP
 
-#include <quorate/transports/tcp_endpoint.hpp>
-#include <quorate/transports/tcp_listener.hpp>
+#include <quorate/transports/detail/tcp_endpoint.hpp>
+#include <quorate/transports/detail/tcp_listener.hpp>
+#include <quorate/transports/detail/tcp_stream.hpp>
 #include <quorate/transports/tcp_options.hpp>
-#include <quorate/transports/tcp_stream.hpp>
 
 namespace quorate::inline v1::transports {
 

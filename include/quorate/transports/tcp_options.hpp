@@ -7,12 +7,12 @@
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
-#include <quorate/codecs/added_fields.hpp>
+#include <quorate/codecs/detail/added_fields.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/options_of.hpp>
 #include <quorate/time.hpp>
-#include <quorate/transports/frame_size.hpp>
+#include <quorate/transports/detail/frame_size.hpp>
 #include <string>
 
 namespace quorate::inline v1::transports {

@@ -3,11 +3,11 @@
 #ifndef QUORATE_TRANSPORTS_TLS_HPP
 #define QUORATE_TRANSPORTS_TLS_HPP
 
-#include <quorate/transports/tcp_endpoint.hpp>
-#include <quorate/transports/tcp_listener.hpp>
+#include <quorate/transports/detail/tcp_endpoint.hpp>
+#include <quorate/transports/detail/tcp_listener.hpp>
+#include <quorate/transports/detail/tls_stream.hpp>
+#include <quorate/transports/detail/tls_watch.hpp>
 #include <quorate/transports/tls_options.hpp>
-#include <quorate/transports/tls_stream.hpp>
-#include <quorate/transports/tls_watch.hpp>
 
 namespace quorate::inline v1::transports {
 

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/transports/detail/tls_certificate.hpp>
 #include <quorate/transports/tcp_options.hpp>
-#include <quorate/transports/tls_certificate.hpp>
 #include <quorate/transports/tls_credentials.hpp>
 
 namespace quorate::inline v1::transports {

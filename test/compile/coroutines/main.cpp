@@ -14,7 +14,7 @@
 #include <cstddef>
 #include <cstdio>
 #include <exception>
-#include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/detail/calls/operation.hpp>
 #include <quorate/error_category.hpp>
 #include <string>
 

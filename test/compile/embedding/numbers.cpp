@@ -5,7 +5,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <quorate/analysis/deployment.hpp>
-#include <quorate/analysis/double_double.hpp>
+#include <quorate/analysis/detail/double_double.hpp>
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/quorums/weighted.hpp>

@@ -6,8 +6,8 @@ extern "C" void wait_for_name_server();
 
 #ifdef IS_MODULE
 #include <boost/asio/io_context.hpp>
-#include <quorate/service/process/context_thread.hpp>
-#include <quorate/transports/name_lookup.hpp>
+#include <quorate/node/detail/context_thread.hpp>
+#include <quorate/transports/detail/name_lookup.hpp>
 #include <string>
 
 extern "C" void module_idle() { quorate::service::context_thread const joined; }

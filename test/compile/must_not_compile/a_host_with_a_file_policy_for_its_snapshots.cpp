@@ -2,7 +2,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate.hpp>
-#include <quorate/hosting/check_options.hpp>
+#include <quorate/hosting/detail/check_options.hpp>
 
 struct cipher : quorate::log_stores::system_files {};
 struct policies : quorate::default_policies {

@@ -1,7 +1,7 @@
 // error: has a since<N> field, but command has no marker
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#include <quorate/service/machine/interface.hpp>
+#include <quorate/service/detail/machine/interface.hpp>
 #include <variant>
 
 struct machine {

@@ -2,7 +2,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <cstdint>
-#include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/detail/machine/machine_traits.hpp>
 
 struct counter {
     using command = int;

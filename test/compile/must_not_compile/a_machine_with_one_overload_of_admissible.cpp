@@ -1,7 +1,7 @@
 // error: admissible must be static bool admissible.*overload for each alternative
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#include <quorate/command_guards.hpp>
+#include <quorate/machines/detail/command_guards.hpp>
 #include <variant>
 
 struct shelf {

@@ -1,7 +1,7 @@
 // error: the `answer` of the query shown here returns a view or pointer.* such as std::string
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#include <quorate/service/machine/interface.hpp>
+#include <quorate/service/detail/machine/interface.hpp>
 #include <string_view>
 
 struct shelf {

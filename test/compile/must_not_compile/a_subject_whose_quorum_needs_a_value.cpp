@@ -2,6 +2,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <quorate/quorums/sets.hpp>
-#include <quorate/sim/next_system.hpp>
+#include <quorate/sim/detail/next_system.hpp>
 
 auto const first = quorate::sim::first_system<quorate::sets>({{1}, {2}, {3}});

@@ -1,7 +1,7 @@
 // error: which only a command may have
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#include <quorate/service/machine/interface.hpp>
+#include <quorate/service/detail/machine/interface.hpp>
 
 struct machine {
     struct mine {

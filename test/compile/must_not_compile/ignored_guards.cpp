@@ -2,7 +2,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #define QUORATE_SEPARATE_SERVICE
-#include <quorate/service/machine/table_of.hpp>
+#include <quorate/service/detail/machine/table_of.hpp>
 #include <variant>
 
 using quorate::service::right;

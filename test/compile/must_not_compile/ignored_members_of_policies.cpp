@@ -8,7 +8,7 @@
 #include <quorate/clocks/manual.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/observers/trace.hpp>
-#include <quorate/service/json/names.hpp>
+#include <quorate/service/detail/json/names.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <quorate/transports/in_process.hpp>
 #include <span>

@@ -9,7 +9,7 @@
 #include <optional>
 #include <quorate/backups/take.hpp>
 #include <quorate/node.hpp>
-#include <quorate/service/admin/make_handle.hpp>
+#include <quorate/service/detail/admin/make_handle.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <string>
 #include <string_view>

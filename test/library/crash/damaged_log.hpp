@@ -6,12 +6,12 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/log_stores/batch_walk.hpp>
-#include <quorate/log_stores/record_format.hpp>
-#include <quorate/log_stores/segment.hpp>
+#include <quorate/log_stores/detail/batch_walk.hpp>
+#include <quorate/log_stores/detail/record_format.hpp>
+#include <quorate/log_stores/detail/segment.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/crash_script.hpp>
+#include <quorate/testing/detail/crash_script.hpp>
 #include <string>
 #include <string_view>
 #include <utility>

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/testing/crash_disk.hpp>
 #include <string>

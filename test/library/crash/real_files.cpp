@@ -7,7 +7,7 @@
 #include <filesystem>
 #include <iostream>
 #include <memory>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/snapshot_stores/files.hpp>

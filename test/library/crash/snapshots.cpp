@@ -6,7 +6,7 @@
 #include <iostream>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <quorate/testing/snapshot_store_crash_suite.hpp>
 #include <string>
 #include <string_view>

@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <iostream>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/testing/crash_disk.hpp>
 #include <quorate/testing/log_store_crash_suite.hpp>

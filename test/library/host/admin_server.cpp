@@ -13,7 +13,7 @@
 #include <quorate/backups/file.hpp>
 #include <quorate/backups/stream.hpp>
 #include <quorate/catalog_routes.hpp>
-#include <quorate/service/admin/host_survey.hpp>
+#include <quorate/service/detail/groups/routes/host_survey.hpp>
 #include <string>
 #include <support/http_caller.hpp>
 #include <vector>

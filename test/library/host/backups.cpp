@@ -11,7 +11,7 @@
 #include <quorate/backups/restore_host.hpp>
 #include <quorate/backups/salvage_group.hpp>
 #include <quorate/backups/take_all.hpp>
-#include <quorate/membership/successor.hpp>
+#include <quorate/membership/detail/successor.hpp>
 #include <stdexcept>
 #include <string>
 #include <thread>

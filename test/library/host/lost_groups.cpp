@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
 #include <quorate/hosting/lost_groups.hpp>
-#include <quorate/membership/successor.hpp>
+#include <quorate/membership/detail/successor.hpp>
 #include <set>
 #include <vector>
 #include "tools.hpp"

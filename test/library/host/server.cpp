@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <map>
 #include <memory>
-#include <quorate/hosting/check_options.hpp>
+#include <quorate/hosting/detail/check_options.hpp>
 #include <quorate/server.hpp>
-#include <quorate/service/machine/routes.hpp>
+#include <quorate/service/detail/machine/routes.hpp>
 #include <set>
 #include <string>
 #include <string_view>

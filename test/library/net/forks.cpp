@@ -9,9 +9,9 @@
 #include <boost/test/unit_test.hpp>
 #include <csignal>
 #include <quorate/log_stores/posix_files.hpp>
-#include <quorate/service/port/any_tls.hpp>
-#include <quorate/service/port/client_stream.hpp>
-#include <quorate/service/port/listener.hpp>
+#include <quorate/service/detail/port/any_tls.hpp>
+#include <quorate/service/detail/port/client_stream.hpp>
+#include <quorate/service/detail/port/listener.hpp>
 #include <support/reserved_address.hpp>
 #include <support/temporary_directory.hpp>
 #include "station.hpp"

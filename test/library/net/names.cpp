@@ -12,7 +12,7 @@
 #include <filesystem>
 #include <fstream>
 #include <optional>
-#include <quorate/transports/name_lookup.hpp>
+#include <quorate/transports/detail/name_lookup.hpp>
 #include <quorate/transports/tcp.hpp>
 #include <string>
 #include <thread>

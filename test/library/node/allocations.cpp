@@ -13,7 +13,7 @@
 #include <new>
 #include <quorate/client.hpp>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/block_cache.hpp>
+#include <quorate/detail/block_cache.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/server.hpp>
 #include <quorate/turn_done.hpp>

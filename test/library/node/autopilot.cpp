@@ -10,7 +10,7 @@
 #include <optional>
 #include <quorate/autopilot.hpp>
 #include <quorate/node/lost_quorum.hpp>
-#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/detail/admin/readiness.hpp>
 #include <string>
 #include <utility>
 #include <vector>

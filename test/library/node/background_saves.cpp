@@ -9,7 +9,7 @@
 #include <quorate/cow_map.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/shared_bytes.hpp>
-#include <quorate/testing/saved_state.hpp>
+#include <quorate/testing/detail/saved_state.hpp>
 #include <random>
 #include <string>
 #include <utility>

@@ -9,9 +9,9 @@
 #include <optional>
 #include <quorate/backups/restore.hpp>
 #include <quorate/backups/salvage.hpp>
-#include <quorate/driver/command_scan.hpp>
-#include <quorate/driver/entry_batch.hpp>
-#include <quorate/driver/type_record.hpp>
+#include <quorate/core/detail/entry_batch.hpp>
+#include <quorate/driver/detail/start/command_scan.hpp>
+#include <quorate/driver/detail/start/type_record.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/node.hpp>
 #include <string>

@@ -11,7 +11,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
-#include <quorate/driver/snapshots/state_comparison.hpp>
+#include <quorate/driver/detail/snapshots/state_comparison.hpp>
 #include <quorate/node/rehearsal.hpp>
 #include <set>
 #include <string>

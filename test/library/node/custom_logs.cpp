@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
-#include <quorate/driver/entry_batch.hpp>
+#include <quorate/core/detail/entry_batch.hpp>
 #include <quorate/node.hpp>
 #include <string>
 #include <support/directory_contents.hpp>

@@ -8,7 +8,7 @@
 #include <list>
 #include <quorate/autopilot.hpp>
 #include <quorate/machines/sessions.hpp>
-#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/detail/admin/readiness.hpp>
 #include <stdexcept>
 #include <string>
 #include <utility>

@@ -8,7 +8,7 @@
 #include <optional>
 #include <quorate/backups/file.hpp>
 #include <quorate/backups/take.hpp>
-#include <quorate/snapshot_stores/read_all.hpp>
+#include <quorate/snapshot_stores/detail/read_all.hpp>
 #include <string>
 #include <support/reserved_address.hpp>
 #include <utility>

@@ -5,9 +5,9 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <map>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/driver/bootstrapping.hpp>
-#include <quorate/driver/initial_state.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/driver/detail/start/bootstrapping.hpp>
+#include <quorate/driver/detail/start/initial_state.hpp>
 #include <quorate/node.hpp>
 #include <quorate/since.hpp>
 #include <tuple>

@@ -9,7 +9,7 @@
 #include <quorate/node/policies.hpp>
 #include <quorate/quorums/leased.hpp>
 #include <quorate/quorums/one_of.hpp>
-#include <quorate/service/admin/make_handle.hpp>
+#include <quorate/service/detail/admin/make_handle.hpp>
 #include <support/temporary_directory.hpp>
 #include <utility>
 #include "node_cluster.hpp"

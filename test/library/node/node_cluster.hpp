@@ -13,7 +13,7 @@
 #include <optional>
 #include <ostream>
 #include <quorate/clocks/manual.hpp>
-#include <quorate/driver/rules_of.hpp>
+#include <quorate/driver/detail/rules_of.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/node.hpp>

@@ -7,9 +7,9 @@
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
-#include <kv/store.hpp>
 #include <map>
 #include <optional>
+#include <programs/kv/store.hpp>
 #include <quorate.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <string>

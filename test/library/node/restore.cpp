@@ -10,7 +10,7 @@
 #include <quorate/backups/file.hpp>
 #include <quorate/backups/restore.hpp>
 #include <quorate/backups/take.hpp>
-#include <quorate/membership/successor.hpp>
+#include <quorate/membership/detail/successor.hpp>
 #include <string>
 #include <utility>
 #include "three_nodes.hpp"

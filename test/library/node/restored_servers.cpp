@@ -10,7 +10,7 @@
 #include <quorate/autopilot.hpp>
 #include <quorate/backups/restore.hpp>
 #include <quorate/node/lost_quorum.hpp>
-#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/detail/admin/readiness.hpp>
 #include <string>
 #include <support/temporary_directory.hpp>
 #include <utility>

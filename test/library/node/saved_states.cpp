@@ -7,9 +7,9 @@
 #include <filesystem>
 #include <quorate/backups/restore.hpp>
 #include <quorate/context.hpp>
-#include <quorate/driver/snapshots/state_types.hpp>
+#include <quorate/driver/detail/snapshots/state_types.hpp>
 #include <quorate/known_types.hpp>
-#include <quorate/machines/shared_state.hpp>
+#include <quorate/machines/detail/shared_state.hpp>
 #include <quorate/node.hpp>
 #include <quorate/node/rehearsal.hpp>
 #include <quorate/since.hpp>

@@ -9,7 +9,7 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <quorate/membership/site_loss.hpp>
+#include <quorate/membership/detail/site_loss.hpp>
 #include <quorate/node/lost_quorum.hpp>
 #include <quorate/quorums/obligations.hpp>
 #include <quorate/quorums/threshold_tree.hpp>

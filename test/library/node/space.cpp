@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/service/admin/readiness.hpp>
+#include <quorate/service/detail/admin/readiness.hpp>
 #include <string>
 #include <variant>
 #include <vector>

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
-#include <quorate/driver/bootstrapping.hpp>
-#include <quorate/driver/machine/machine.hpp>
+#include <quorate/driver/detail/machine/machine.hpp>
+#include <quorate/driver/detail/start/bootstrapping.hpp>
 #include <quorate/transports/in_process.hpp>
 #include <string>
 #include <support/recorder.hpp>

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/deadlines.hpp>
-#include <quorate/driver/calls/engine_access.hpp>
+#include <quorate/driver/detail/calls/engine_access.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/node.hpp>
 #include <stdexcept>

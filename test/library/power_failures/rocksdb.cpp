@@ -7,9 +7,9 @@
 #include <cstdint>
 #include <filesystem>
 #include <future>
-#include <kv/values/rocks_values.hpp>
-#include <large_store/rocks_table.hpp>
 #include <memory>
+#include <programs/kv/values/rocks_values.hpp>
+#include <programs/large_store/rocks_table.hpp>
 #include <set>
 #include <string>
 #include <support/temporary_directory.hpp>

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <deque>
 #include <map>
-#include <quorate/testing/raw_laws.hpp>
+#include <quorate/testing/detail/raw_laws.hpp>
 #include <spec/trace.hpp>
 #include <support/any_system.hpp>
 #include <utility>

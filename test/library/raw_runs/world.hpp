@@ -9,9 +9,9 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <quorate/sim/detail/registers.hpp>
 #include <quorate/sim/random.hpp>
-#include <quorate/sim/registers.hpp>
-#include <quorate/testing/linearizability.hpp>
+#include <quorate/testing/detail/linearizability.hpp>
 #include <set>
 #include <stdexcept>
 #include <string>

@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
-#include <kv/store.hpp>
+#include <programs/kv/store.hpp>
 #include <quorate/testing/durable_machine_suite.hpp>
 #include <quorate/testing/state_machine_suite.hpp>
 #include <stdexcept>

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
-#include <large_store/rocks_table.hpp>
 #include <memory>
+#include <programs/large_store/rocks_table.hpp>
 #include <quorate/testing/durable_machine_suite.hpp>
 #include <random>
 #include <stdexcept>

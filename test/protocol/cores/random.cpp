@@ -7,7 +7,7 @@
 #include <protocol/model/outage.hpp>
 #include <protocol/model/world.hpp>
 #include <protocol/scripts/expectations.hpp>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/raft.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>

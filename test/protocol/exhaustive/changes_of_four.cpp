@@ -12,7 +12,7 @@
 #include <cstdlib>
 #include <iostream>
 #include <protocol/search/change_scopes.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>
 #include <support/lawful_rules.hpp>

@@ -5,15 +5,15 @@
 
 #include <cstddef>
 #include <quorate/membership/configuration.hpp>
-#include <quorate/testing/laws/commits.hpp>
-#include <quorate/testing/laws/text.hpp>
+#include <quorate/testing/detail/laws/commits.hpp>
+#include <quorate/testing/detail/laws/text.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <vector>
 
 /// What a configuration owes to those before it, beside the laws of
-/// quorate/testing/laws/configurations.hpp. Here an entry has `configuration`, a pointer to one or
-/// nothing.
+/// quorate/testing/detail/laws/configurations.hpp. Here an entry has `configuration`, a pointer to
+/// one or nothing.
 namespace laws {
 
 using namespace quorate::testing::laws;

@@ -3,9 +3,9 @@
 #ifndef QUORATE_TEST_LAWS_COMMITS_HPP
 #define QUORATE_TEST_LAWS_COMMITS_HPP
 
-#include <quorate/testing/laws/commits.hpp>
-#include <quorate/testing/laws/logs.hpp>
-#include <quorate/testing/laws/text.hpp>
+#include <quorate/testing/detail/laws/commits.hpp>
+#include <quorate/testing/detail/laws/logs.hpp>
+#include <quorate/testing/detail/laws/text.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <vector>

@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <quorate/core/effects.hpp>
+#include <quorate/core/detail/effects.hpp>
 #include <quorate/message.hpp>
-#include <quorate/testing/laws/logs.hpp>
-#include <quorate/testing/laws/text.hpp>
+#include <quorate/testing/detail/laws/logs.hpp>
+#include <quorate/testing/detail/laws/text.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <type_traits>

@@ -3,7 +3,7 @@
 #ifndef QUORATE_TEST_LAWS_SNAPSHOTS_HPP
 #define QUORATE_TEST_LAWS_SNAPSHOTS_HPP
 
-#include <quorate/testing/laws/text.hpp>
+#include <quorate/testing/detail/laws/text.hpp>
 #include <quorate/types.hpp>
 #include <string>
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/testing/laws/text.hpp>
+#include <quorate/testing/detail/laws/text.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <vector>

@@ -8,9 +8,9 @@
 #include <deque>
 #include <protocol/laws/cores.hpp>
 #include <protocol/model/printing.hpp>
-#include <quorate/core/effects.hpp>
-#include <quorate/testing/laws/logs.hpp>
-#include <quorate/testing/laws/promises.hpp>
+#include <quorate/core/detail/effects.hpp>
+#include <quorate/testing/detail/laws/logs.hpp>
+#include <quorate/testing/detail/laws/promises.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <utility>

@@ -15,11 +15,11 @@
 #include <protocol/laws/witnesses.hpp>
 #include <protocol/model/error.hpp>
 #include <protocol/model/node.hpp>
-#include <quorate/membership/configuration_text.hpp>
-#include <quorate/testing/laws/configurations.hpp>
-#include <quorate/testing/laws/leaders.hpp>
-#include <quorate/testing/laws/logs.hpp>
-#include <quorate/testing/laws/promises.hpp>
+#include <quorate/membership/detail/configuration_text.hpp>
+#include <quorate/testing/detail/laws/configurations.hpp>
+#include <quorate/testing/detail/laws/leaders.hpp>
+#include <quorate/testing/detail/laws/logs.hpp>
+#include <quorate/testing/detail/laws/promises.hpp>
 #include <string>
 #include <utility>
 #include <variant>

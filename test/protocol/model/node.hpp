@@ -9,7 +9,7 @@
 #include <optional>
 #include <protocol/model/disk.hpp>
 #include <protocol/model/printing.hpp>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/raft.hpp>
 #include <support/any_system.hpp>
 #include <utility>
 #include <vector>

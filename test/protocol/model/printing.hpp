@@ -3,8 +3,8 @@
 #ifndef QUORATE_TEST_MODEL_PRINTING_HPP
 #define QUORATE_TEST_MODEL_PRINTING_HPP
 
-#include <quorate/core/effects.hpp>
-#include <quorate/core/installation.hpp>
+#include <quorate/core/detail/effects.hpp>
+#include <quorate/core/detail/installation.hpp>
 #include <quorate/message.hpp>
 #include <quorate/term_policy.hpp>
 #include <string>

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <protocol/scripts/selection.hpp>
-#include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/detail/configuration_text.hpp>
 
 /// `expect ...`: what a scenario claims. Unlike a trace it is not rewritten by --rewrite, so the
 /// point of a scenario survives a careless regeneration.

@@ -11,7 +11,7 @@
 #include <iostream>
 #include <optional>
 #include <protocol/search/scopes.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/term_policy.hpp>
 #include <random>
 #include <set>

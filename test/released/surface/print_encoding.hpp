@@ -5,8 +5,8 @@
 
 #include <cstdio>
 #include <quorate/codec.hpp>
-#include <quorate/machines/signatures.hpp>
-#include <quorate/service/json/names.hpp>
+#include <quorate/machines/detail/signatures.hpp>
+#include <quorate/service/detail/json/names.hpp>
 #include <quorate/state_machine.hpp>
 #include <string>
 #include <string_view>

@@ -8,7 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
-#include <kv_client/tcp_socket.hpp>
+#include <programs/kv_client/tcp_socket.hpp>
 #include <string>
 #include <utility>
 #include <vector>

@@ -7,8 +7,8 @@
 #include <chrono>
 #include <quorate/observers/catalog_metrics.hpp>
 #include <quorate/observers/host_metrics.hpp>
-#include <quorate/service/machine/service_metrics.hpp>
-#include <quorate/service/process/served_rule.hpp>
+#include <quorate/service/detail/machine/service_metrics.hpp>
+#include <quorate/service/detail/process/served_rule.hpp>
 #include <sstream>
 #include <string>
 #include <vector>

@@ -18,9 +18,9 @@
 #include <filesystem>
 #include <fstream>
 #include <iterator>
-#include <kv_client/free_ports.hpp>
-#include <kv_client/redis_connection.hpp>
 #include <optional>
+#include <programs/kv_client/free_ports.hpp>
+#include <programs/kv_client/redis_connection.hpp>
 #include <string>
 #include <thread>
 #include <utility>

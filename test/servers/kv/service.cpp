@@ -21,7 +21,8 @@ namespace {
 
 using namespace process;
 
-constexpr char const* unit_file = QUORATE_TEST_DIR "/../example/kv/systemd/quorate-kv.service";
+constexpr char const* unit_file =
+    QUORATE_TEST_DIR "/../example/programs/kv/systemd/quorate-kv.service";
 
 /// What systemd hears of a service.
 class service_manager {

@@ -11,11 +11,11 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <kv/quorum.hpp>
-#include <kv/store.hpp>
-#include <quorate/driver/machine/machine.hpp>
-#include <quorate/transports/handshake.hpp>
-#include <quorate/transports/tcp_socket.hpp>
+#include <programs/kv/quorum.hpp>
+#include <programs/kv/store.hpp>
+#include <quorate/driver/detail/machine/machine.hpp>
+#include <quorate/transports/detail/handshake.hpp>
+#include <quorate/transports/detail/tcp_socket.hpp>
 #include <string>
 #include <support/authority.hpp>
 #include <utility>

@@ -9,7 +9,7 @@
 #include <cstddef>
 #include <filesystem>
 #include <fstream>
-#include <kv/password_hash.hpp>
+#include <programs/kv/password_hash.hpp>
 #include <string>
 #include <support/authority.hpp>
 #include <utility>

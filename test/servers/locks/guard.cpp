@@ -7,8 +7,8 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <exception>
 #include <iostream>
-#include <locks/lease_guard.hpp>
 #include <optional>
+#include <programs/locks/lease_guard.hpp>
 #include <stdexcept>
 #include <string>
 #include <utility>

@@ -17,7 +17,7 @@ from typing import NamedTuple
 from cluster import IDS, PATIENCE, ROOT, Cluster, Load, Process, paused, until
 from lock import Service, Value, now
 
-EXAMPLE = ROOT / "example/locks"
+EXAMPLE = ROOT / "example/programs/locks"
 KINDS = "C++", "Python", "command"
 HOUR = 3600
 

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
+#include <programs/sqlite/database.hpp>
 #include <quorate/testing/durable_machine_suite.hpp>
-#include <sqlite/database.hpp>
 #include <string>
 #include <support/temporary_directory.hpp>
 #include <vector>

@@ -5,8 +5,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <exception>
+#include <programs/sqlite/database.hpp>
 #include <quorate/codec.hpp>
-#include <sqlite/database.hpp>
 #include <stdexcept>
 #include <string>
 #include <support/seeds.hpp>

@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <initializer_list>
 #include <optional>
+#include <programs/sqlite/database.hpp>
 #include <quorate/codec.hpp>
-#include <sqlite/database.hpp>
 #include <stdexcept>
 #include <string>
 #include <support/temporary_directory.hpp>
@@ -16,7 +16,7 @@
 
 namespace sqlite_test {
 
-/// The state machine of example/sqlite, called as a node calls it.
+/// The state machine of example/programs/sqlite, called as a node calls it.
 class replica {
 public:
     explicit replica(std::uint32_t level = 2) : level_{level} { open(); }

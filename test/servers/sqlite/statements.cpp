@@ -7,7 +7,7 @@
 #include <exception>
 #include <fstream>
 #include <initializer_list>
-#include <sqlite/database.hpp>
+#include <programs/sqlite/database.hpp>
 #include <string>
 #include "replica.hpp"
 

@@ -18,7 +18,7 @@
 #include <string>
 #include <variant>
 #include <vector>
-#include "sqlite/interface.hpp"
+#include "programs/sqlite/interface.hpp"
 
 namespace upgrade_client {
 

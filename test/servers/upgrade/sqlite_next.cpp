@@ -1,8 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// The next release of example/sqlite, for upgrade.py: a durable state machine that gains a command,
-// a query, a field of its result, and a table of who has sent each `execute`.
+// The next release of example/programs/sqlite, for upgrade.py: a durable state machine that gains a
+// command, a query, a field of its result, and a table of who has sent each `execute`.
 #include <cstdint>
 #include <optional>
 #include <quorate/serve.hpp>
@@ -10,7 +10,7 @@
 #include <utility>
 #include <variant>
 #include <vector>
-#include "sqlite/database.hpp"
+#include "programs/sqlite/database.hpp"
 
 namespace sqlite_next {
 

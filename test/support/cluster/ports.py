@@ -14,7 +14,7 @@ def try_to_reserve(first: int, count: int = 1) -> bool:
     """Reserves consecutive ports until the script ends, if all are free.
 
     SO_REUSEADDR is set only after binding. So a second reservation fails, here and in
-    example/kv_client/free_ports.hpp, but a server, which sets it before binding, can listen."""
+    kv_client's free_ports.hpp, but a server, which sets it before binding, can listen."""
     with contextlib.suppress(OSError), contextlib.ExitStack() as stack:
         holders = [stack.enter_context(socket.socket()) for _ in range(count)]
         for port, holder in enumerate(holders, first):

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <quorate/analysis/advice.hpp>
-#include <quoratectl/common/advice.hpp>
+#include <tools/quoratectl/common/advice.hpp>
 #include "examples.hpp"
 
 BOOST_AUTO_TEST_SUITE(analysis_advice)

@@ -2,9 +2,9 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/analysis/all_shapes.hpp>
-#include <quorate/analysis/shape.hpp>
-#include <quorate/analysis/shape_moves.hpp>
+#include <quorate/analysis/detail/all_shapes.hpp>
+#include <quorate/analysis/detail/shape.hpp>
+#include <quorate/analysis/detail/shape_moves.hpp>
 #include <set>
 #include "examples.hpp"
 

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/analysis/simplex.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/analysis/detail/simplex.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include "examples.hpp"
 
 BOOST_AUTO_TEST_SUITE(analysis_simplex)

@@ -3,8 +3,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cmath>
 #include <cstdint>
-#include <quorate/analysis/shape.hpp>
-#include <quorate/analysis/shape_moves.hpp>
+#include <quorate/analysis/detail/shape.hpp>
+#include <quorate/analysis/detail/shape_moves.hpp>
 #include <quorate/analysis/strategy.hpp>
 #include "examples.hpp"
 

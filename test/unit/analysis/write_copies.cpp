@@ -5,7 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/analysis/write_copies.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/membership/plan.hpp>
 #include <quorate/membership/survival.hpp>
 #include <quorate/quorums/threshold_tree.hpp>

@@ -3,8 +3,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <filesystem>
+#include <quorate/backups/detail/log_salvager.hpp>
 #include <quorate/backups/file.hpp>
-#include <quorate/backups/log_salvager.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/snapshot_stores/memory.hpp>

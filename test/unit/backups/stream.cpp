@@ -9,7 +9,7 @@
 #include <iterator>
 #include <quorate/backups/stream.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <string>
 #include <support/temporary_directory.hpp>
 

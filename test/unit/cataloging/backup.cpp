@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <quorate/cataloging/backup.hpp>
+#include <quorate/cataloging/detail/backup.hpp>
 #include <vector>
 #include "scene.hpp"
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/cataloging/drain_forecast.hpp>
+#include <quorate/cataloging/detail/drain_forecast.hpp>
 #include "sized_hosts.hpp"
 
 BOOST_AUTO_TEST_SUITE(cataloging_drain_forecast)

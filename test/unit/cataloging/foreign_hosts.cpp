@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/cataloging/foreign_hosts.hpp>
-#include <quorate/driver/entry_batch.hpp>
+#include <quorate/cataloging/detail/foreign_hosts.hpp>
+#include <quorate/core/detail/entry_batch.hpp>
 #include <string>
 #include <vector>
 #include "scene.hpp"

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/cataloging/host_timers.hpp>
+#include <quorate/cataloging/detail/host_timers.hpp>
 #include "scene.hpp"
 
 BOOST_AUTO_TEST_SUITE(cataloging_host_timers)

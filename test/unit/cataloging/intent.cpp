@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/cataloging/intent.hpp>
+#include <quorate/cataloging/detail/intent.hpp>
 #include "scene.hpp"
 
 BOOST_AUTO_TEST_SUITE(cataloging_intent)

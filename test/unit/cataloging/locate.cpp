@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <quorate/cataloging/locate.hpp>
+#include <quorate/cataloging/detail/locate.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(cataloging_locate)

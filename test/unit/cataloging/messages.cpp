@@ -1,8 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/cataloging/messages.hpp>
-#include <quorate/cataloging/status_feed.hpp>
+#include <quorate/cataloging/detail/messages.hpp>
+#include <quorate/cataloging/detail/status_feed.hpp>
 #include "scene.hpp"
 
 BOOST_AUTO_TEST_SUITE(cataloging_messages)

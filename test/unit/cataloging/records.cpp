@@ -4,8 +4,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/cataloging/records.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/cataloging/detail/records.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <vector>
 #include "scene.hpp"
 

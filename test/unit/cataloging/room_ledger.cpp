@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/cataloging/room_ledger.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/cataloging/detail/room_ledger.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <string>
 #include "sized_hosts.hpp"
 

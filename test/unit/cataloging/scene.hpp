@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
-#include <quorate/cataloging/configurations.hpp>
-#include <quorate/cataloging/decision.hpp>
+#include <quorate/cataloging/detail/configurations.hpp>
+#include <quorate/cataloging/detail/decision.hpp>
 #include <quorate/term_policy.hpp>
 #include <string>
 #include <string_view>

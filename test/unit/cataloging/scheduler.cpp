@@ -3,8 +3,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/cataloging/scheduler.hpp>
-#include <quorate/cataloging/summary.hpp>
+#include <quorate/cataloging/detail/scheduler.hpp>
+#include <quorate/cataloging/detail/summary.hpp>
 #include "scene.hpp"
 
 BOOST_AUTO_TEST_SUITE(cataloging_scheduler)

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/cataloging/seat_planner.hpp>
+#include <quorate/cataloging/detail/seat_planner.hpp>
 #include <vector>
 #include "scene.hpp"
 

@@ -10,8 +10,8 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <quorate/cataloging/host_timers.hpp>
-#include <quorate/cataloging/summary.hpp>
+#include <quorate/cataloging/detail/host_timers.hpp>
+#include <quorate/cataloging/detail/summary.hpp>
 #include <string_view>
 #include <utility>
 #include <vector>

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <quorate/cataloging/controller.hpp>
-#include <quorate/cataloging/status_feed.hpp>
+#include <quorate/cataloging/detail/controller.hpp>
+#include <quorate/cataloging/detail/status_feed.hpp>
 #include <random>
 #include <string>
 #include <utility>

@@ -2,9 +2,9 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/cataloging/report_table.hpp>
-#include <quorate/cataloging/survey.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/cataloging/detail/report_table.hpp>
+#include <quorate/cataloging/detail/survey.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <vector>
 #include "scene.hpp"
 

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/added_fields.hpp>
-#include <quorate/codecs/type_text.hpp>
+#include <quorate/codecs/detail/added_fields.hpp>
+#include <quorate/codecs/detail/type_text.hpp>
 #include <set>
 #include <string>
 #include <vector>

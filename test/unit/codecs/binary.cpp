@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <map>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/testing/piece_source.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/testing/detail/piece_source.hpp>
 #include <set>
 #include <vector>
 

@@ -6,7 +6,7 @@
 #include <limits>
 #include <map>
 #include <optional>
-#include <quorate/codecs/decodable.hpp>
+#include <quorate/codecs/detail/decodable.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <set>
 #include <stdexcept>

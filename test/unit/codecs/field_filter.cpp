@@ -9,8 +9,8 @@
 #include <map>
 #include <optional>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/decodable.hpp>
-#include <quorate/codecs/field_filter.hpp>
+#include <quorate/codecs/detail/decodable.hpp>
+#include <quorate/codecs/detail/field_filter.hpp>
 #include <quorate/since.hpp>
 #include <quorate/testing/codec_suite.hpp>
 #include <string>

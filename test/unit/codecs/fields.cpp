@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <memory>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/names.hpp>
+#include <quorate/codecs/detail/names.hpp>
 
 BOOST_AUTO_TEST_SUITE(codecs_fields)
 

@@ -3,8 +3,8 @@
 #include <boost/test/unit_test.hpp>
 #include <map>
 #include <optional>
-#include <quorate/codecs/initializers.hpp>
-#include <quorate/driver/machine/machine.hpp>
+#include <quorate/codecs/detail/initializers.hpp>
+#include <quorate/driver/detail/machine/machine.hpp>
 #include <string>
 #include <variant>
 #include <vector>

@@ -4,8 +4,8 @@
 // (rule: stored-bytes-keep-their-type) library/node/edits.cpp makes the usual edits to a service.
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/codecs/outline.hpp>
-#include <quorate/codecs/type_rows.hpp>
+#include <quorate/codecs/detail/outline.hpp>
+#include <quorate/codecs/detail/type_rows.hpp>
 #include <string>
 #include <variant>
 

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <quorate/codecs/type_text.hpp>
+#include <quorate/codecs/detail/type_text.hpp>
 #include <set>
 #include <string>
 #include <string_view>

@@ -7,10 +7,10 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/core/commit.hpp>
-#include <quorate/core/invariants.hpp>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/commit.hpp>
+#include <quorate/core/detail/invariants.hpp>
+#include <quorate/core/detail/raft.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <support/lone_leader.hpp>
 #include <utility>
 #include <variant>

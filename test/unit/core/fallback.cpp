@@ -6,8 +6,8 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
-#include <quorate/core/fallback.hpp>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/fallback.hpp>
+#include <quorate/core/detail/raft.hpp>
 #include <variant>
 #include "resting_group.hpp"
 

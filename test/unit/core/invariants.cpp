@@ -6,8 +6,8 @@
 
 #include <boost/test/unit_test.hpp>
 #include <optional>
-#include <quorate/core/invariants.hpp>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/invariants.hpp>
+#include <quorate/core/detail/raft.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <support/aborts.hpp>
 #include <utility>

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/core/ledger.hpp>
+#include <quorate/core/detail/ledger.hpp>
 #include <quorate/message.hpp>
 #include <variant>
 

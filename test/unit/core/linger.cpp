@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/core/linger.hpp>
+#include <quorate/core/detail/linger.hpp>
 #include <quorate/message.hpp>
 #include <variant>
 #include "resting_group.hpp"

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <optional>
-#include <quorate/core/log_view.hpp>
+#include <quorate/core/detail/log_view.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <vector>
 

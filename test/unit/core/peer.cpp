@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/core/peer.hpp>
+#include <quorate/core/detail/peer.hpp>
 #include <quorate/options.hpp>
 
 BOOST_AUTO_TEST_SUITE(core_peer)

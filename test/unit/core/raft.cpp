@@ -8,7 +8,7 @@
 #include <array>
 #include <boost/test/unit_test.hpp>
 #include <optional>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/raft.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <span>
 #include <string_view>

@@ -5,9 +5,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/core/raft.hpp>
-#include <quorate/core/rest.hpp>
-#include <quorate/core/rest_state.hpp>
+#include <quorate/core/detail/raft.hpp>
+#include <quorate/core/detail/rest.hpp>
+#include <quorate/core/detail/rest_state.hpp>
 #include <type_traits>
 #include <variant>
 #include "resting_group.hpp"

@@ -11,8 +11,8 @@
 #include <functional>
 #include <map>
 #include <optional>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/core/raft.hpp>
+#include <quorate/core/detail/raft.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/leased.hpp>
 #include <set>

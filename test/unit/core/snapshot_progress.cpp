@@ -6,7 +6,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/core/snapshot_progress.hpp>
+#include <quorate/core/detail/snapshot_progress.hpp>
 
 BOOST_AUTO_TEST_SUITE(core_snapshot_progress)
 

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/core/office.hpp>
-#include <quorate/core/state.hpp>
+#include <quorate/core/detail/office.hpp>
+#include <quorate/core/detail/state.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <utility>
 #include <vector>

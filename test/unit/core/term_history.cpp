@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/core/term_history.hpp>
+#include <quorate/core/detail/term_history.hpp>
 #include <quorate/types.hpp>
 
 BOOST_AUTO_TEST_SUITE(core_term_history)

@@ -1,8 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/core/raft.hpp>
-#include <quorate/core/witness.hpp>
+#include <quorate/core/detail/raft.hpp>
+#include <quorate/core/detail/witness.hpp>
 #include "resting_group.hpp"
 
 // Witnesses in groups that rest. The scripts of test/protocol/scripts cover the other groups.

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/driver/alarm.hpp>
+#include <quorate/driver/detail/alarm.hpp>
 #include <quorate/time.hpp>
 #include <utility>
 #include <vector>

@@ -5,7 +5,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/driver/bootstrapping.hpp>
+#include <quorate/driver/detail/start/bootstrapping.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <string>
 

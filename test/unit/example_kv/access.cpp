@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <fstream>
-#include <kv_client/redis_connection.hpp>
+#include <programs/kv_client/redis_connection.hpp>
 #include <string>
 #include <support/authority.hpp>
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <kv/server/clock_watch.hpp>
+#include <programs/kv/server/clock_watch.hpp>
 
 BOOST_AUTO_TEST_SUITE(example_kv_clock_watch)
 

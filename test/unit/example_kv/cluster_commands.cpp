@@ -1,14 +1,14 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <kv/server/cluster_commands.hpp>
-#include <kv_ctl/replies.hpp>
-#include <quorate/service/admin/make_view.hpp>
-#include <quoratectl/common/autopilot_table.hpp>
-#include <quoratectl/common/members_table.hpp>
+#include <programs/kv/server/cluster_commands.hpp>
+#include <programs/kv_ctl/replies.hpp>
+#include <quorate/service/detail/admin/make_view.hpp>
 #include <string>
 #include <support/sample_members.hpp>
 #include <support/sample_views.hpp>
+#include <tools/quoratectl/common/autopilot_table.hpp>
+#include <tools/quoratectl/common/members_table.hpp>
 
 BOOST_AUTO_TEST_SUITE(example_kv_cluster_commands)
 

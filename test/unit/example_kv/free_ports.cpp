@@ -3,7 +3,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/test/unit_test.hpp>
-#include <kv_client/free_ports.hpp>
+#include <programs/kv_client/free_ports.hpp>
 
 BOOST_AUTO_TEST_SUITE(example_kv_free_ports)
 

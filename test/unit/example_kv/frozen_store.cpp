@@ -4,7 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <kv/store.hpp>
+#include <programs/kv/store.hpp>
 #include <quorate/testing/state_machine_suite.hpp>
 #include <random>
 #include <string>

@@ -6,10 +6,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdlib>
-#include <kv/machine/key_clock.hpp>
-#include <kv/machine/server_clock.hpp>
-#include <kv/store.hpp>
 #include <optional>
+#include <programs/kv/machine/key_clock.hpp>
+#include <programs/kv/machine/server_clock.hpp>
+#include <programs/kv/store.hpp>
 #include <random>
 #include <string>
 #include <support/seeds.hpp>

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <kv/values/memory_values.hpp>
+#include <programs/kv/values/memory_values.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(example_kv_memory_values)

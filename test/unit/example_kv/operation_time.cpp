@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <kv/machine/operation_time.hpp>
 #include <limits>
+#include <programs/kv/machine/operation_time.hpp>
 #include <variant>
 
 BOOST_AUTO_TEST_SUITE(example_kv_operation_time)

@@ -2,9 +2,9 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <kv/protocol/pipeline.hpp>
-#include <kv/store.hpp>
 #include <memory>
+#include <programs/kv/protocol/pipeline.hpp>
+#include <programs/kv/store.hpp>
 #include <string>
 #include <support/kv_console.hpp>
 #include <variant>

@@ -3,8 +3,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <kv/protocol/read_commands.hpp>
-#include <kv/store.hpp>
+#include <programs/kv/protocol/read_commands.hpp>
+#include <programs/kv/store.hpp>
 #include <string>
 
 /// What a read may cost the others. What it answers stands in test/data/redis_commands.txt.

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <kv/protocol/reply_text.hpp>
-#include <kv/store.hpp>
+#include <programs/kv/protocol/reply_text.hpp>
+#include <programs/kv/store.hpp>
 #include <string>
 #include <utility>
 

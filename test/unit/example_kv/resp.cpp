@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <kv/protocol/resp.hpp>
+#include <programs/kv/protocol/resp.hpp>
 #include <string>
 #include <string_view>
 #include <vector>

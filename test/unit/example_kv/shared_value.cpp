@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <kv/values/shared_value.hpp>
+#include <programs/kv/values/shared_value.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(example_kv_shared_value)

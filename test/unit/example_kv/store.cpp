@@ -1,9 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <kv/store.hpp>
+#include <programs/kv/store.hpp>
 #include <quorate/codec.hpp>
-#include <quorate/service/text/addresses.hpp>
+#include <quorate/service/detail/text/addresses.hpp>
 #include <span>
 #include <string>
 #include <string_view>

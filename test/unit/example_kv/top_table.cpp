@@ -4,10 +4,10 @@
 #include <unistd.h>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <kv_ctl/resp_link.hpp>
-#include <quoratectl/common/terminal.hpp>
-#include <quoratectl/common/top_table.hpp>
+#include <programs/kv_ctl/resp_link.hpp>
 #include <string>
+#include <tools/quoratectl/common/terminal.hpp>
+#include <tools/quoratectl/common/top_table.hpp>
 
 BOOST_AUTO_TEST_SUITE(example_kv_top_table)
 

@@ -7,11 +7,11 @@
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
 #include <fstream>
-#include <kv/password_hash.hpp>
-#include <kv/users/login_queue.hpp>
-#include <kv/users/users.hpp>
-#include <kv/users/users_file.hpp>
 #include <memory>
+#include <programs/kv/password_hash.hpp>
+#include <programs/kv/users/login_queue.hpp>
+#include <programs/kv/users/users.hpp>
+#include <programs/kv/users/users_file.hpp>
 #include <string>
 #include <support/temporary_directory.hpp>
 #include <utility>

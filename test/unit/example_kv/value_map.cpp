@@ -5,8 +5,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <kv/values/value_map.hpp>
 #include <map>
+#include <programs/kv/values/value_map.hpp>
 #include <random>
 #include <string>
 #include <string_view>

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quoratectl/hosts/catalog_request.hpp>
-#include <quoratectl/hosts/catalog_table.hpp>
+#include <tools/quoratectl/hosts/catalog_request.hpp>
+#include <tools/quoratectl/hosts/catalog_table.hpp>
 #include "four_hosts.hpp"
 
 BOOST_AUTO_TEST_SUITE(example_quoratectl_catalog)

@@ -2,16 +2,16 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/admin/cluster_words.hpp>
-#include <quoratectl/command_table.hpp>
-#include <quoratectl/completion.hpp>
-#include <quoratectl/flags.hpp>
-#include <quoratectl/help.hpp>
-#include <quoratectl/hosts/catalog_request.hpp>
+#include <quorate/service/detail/admin/cluster_words.hpp>
 #include <set>
 #include <string>
 #include <string_view>
 #include <support/generated_page.hpp>
+#include <tools/quoratectl/command_table.hpp>
+#include <tools/quoratectl/completion.hpp>
+#include <tools/quoratectl/flags.hpp>
+#include <tools/quoratectl/help.hpp>
+#include <tools/quoratectl/hosts/catalog_request.hpp>
 #include <utility>
 
 BOOST_AUTO_TEST_SUITE(example_quoratectl_command_table)

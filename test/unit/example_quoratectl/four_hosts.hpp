@@ -5,10 +5,10 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <quoratectl/hosts/report.hpp>
-#include <quoratectl/hosts/request.hpp>
 #include <sstream>
 #include <string>
+#include <tools/quoratectl/hosts/report.hpp>
+#include <tools/quoratectl/hosts/request.hpp>
 #include <variant>
 #include <vector>
 

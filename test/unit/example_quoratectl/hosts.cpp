@@ -2,11 +2,11 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quoratectl/hosts/planning.hpp>
-#include <quoratectl/hosts/report.hpp>
-#include <quoratectl/hosts/tables.hpp>
 #include <set>
 #include <string>
+#include <tools/quoratectl/hosts/planning.hpp>
+#include <tools/quoratectl/hosts/report.hpp>
+#include <tools/quoratectl/hosts/tables.hpp>
 #include <utility>
 #include <variant>
 #include <vector>

@@ -5,11 +5,11 @@
 #include <cstdint>
 #include <map>
 #include <mutex>
-#include <quoratectl/common/fallback.hpp>
-#include <quoratectl/common/servers.hpp>
-#include <quoratectl/hosts/stop_check.hpp>
 #include <set>
 #include <string>
+#include <tools/quoratectl/common/fallback.hpp>
+#include <tools/quoratectl/common/servers.hpp>
+#include <tools/quoratectl/hosts/stop_check.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(example_quoratectl_servers)

@@ -1,9 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quoratectl/machine_request.hpp>
-#include <quoratectl/settings.hpp>
 #include <string>
+#include <tools/quoratectl/machine_request.hpp>
+#include <tools/quoratectl/settings.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(example_quoratectl_settings)

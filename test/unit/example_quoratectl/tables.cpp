@@ -1,13 +1,13 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/admin/answer_json.hpp>
-#include <quorate/service/admin/make_view.hpp>
-#include <quoratectl/common/ending.hpp>
-#include <quoratectl/common/top_table.hpp>
-#include <quoratectl/json.hpp>
+#include <quorate/service/detail/admin/answer_json.hpp>
+#include <quorate/service/detail/admin/make_view.hpp>
 #include <string>
 #include <support/sample_members.hpp>
+#include <tools/quoratectl/common/ending.hpp>
+#include <tools/quoratectl/common/top_table.hpp>
+#include <tools/quoratectl/json.hpp>
 
 BOOST_AUTO_TEST_SUITE(example_quoratectl_tables)
 

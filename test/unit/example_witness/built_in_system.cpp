@@ -7,9 +7,9 @@
 #include <quorate/quorums/any_of.hpp>
 #include <quorate/quorums/hierarchical.hpp>
 #include <quorate/quorums/joint.hpp>
-#include <quorate/service/stream/frames.hpp>
+#include <quorate/service/detail/stream/frames.hpp>
 #include <string>
-#include <witness/built_in_system.hpp>
+#include <tools/witness/built_in_system.hpp>
 
 BOOST_AUTO_TEST_SUITE(example_witness_built_in_system)
 

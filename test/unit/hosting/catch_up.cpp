@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstddef>
-#include <quorate/hosting/catch_up.hpp>
+#include <quorate/hosting/detail/catch_up.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(hosting_catch_up)

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/hosting/compaction_planner.hpp>
+#include <quorate/hosting/detail/compaction_planner.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(hosting_compaction_planner)

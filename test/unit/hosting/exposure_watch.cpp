@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstddef>
-#include <quorate/hosting/exposure_watch.hpp>
+#include <quorate/hosting/detail/exposure_watch.hpp>
 
 BOOST_AUTO_TEST_SUITE(hosting_exposure_watch)
 

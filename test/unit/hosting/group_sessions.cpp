@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <map>
 #include <optional>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/hosting/group_sessions.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/hosting/detail/group_sessions.hpp>
 #include <support/other_hosts.hpp>
 #include <utility>
 #include <variant>

@@ -4,7 +4,7 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
-#include <quorate/hosting/host_disk.hpp>
+#include <quorate/hosting/detail/host_disk.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(hosting_host_disk)

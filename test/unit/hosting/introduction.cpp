@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <quorate/hosting/introduction.hpp>
-#include <quorate/transports/frame.hpp>
+#include <quorate/hosting/detail/introduction.hpp>
+#include <quorate/transports/detail/frame.hpp>
 #include <string>
 #include <support/other_hosts.hpp>
 

@@ -5,7 +5,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <memory>
-#include <quorate/hosting/job_queue.hpp>
+#include <quorate/hosting/detail/job_queue.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(hosting_job_queue)

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/hosting/journal.hpp>
+#include <quorate/hosting/detail/journal.hpp>
 #include <quorate/log_stores/memory.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <support/journal_rig.hpp>
 #include <utility>
 #include <vector>

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/hosting/kept_hellos.hpp>
+#include <quorate/hosting/detail/kept_hellos.hpp>
 #include <support/other_hosts.hpp>
 
 BOOST_AUTO_TEST_SUITE(hosting_kept_hellos)

@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <deque>
 #include <optional>
-#include <quorate/hosting/link_budget.hpp>
+#include <quorate/hosting/detail/link_budget.hpp>
 #include <utility>
 #include <vector>
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/hosting/link_distances.hpp>
+#include <quorate/hosting/detail/link_distances.hpp>
 
 BOOST_AUTO_TEST_SUITE(hosting_link_distances)
 

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/hosting/link_table.hpp>
+#include <quorate/hosting/detail/link_table.hpp>
 #include <string>
 #include <support/other_hosts.hpp>
 #include <utility>

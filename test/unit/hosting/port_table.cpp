@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/hosting/port_table.hpp>
+#include <quorate/hosting/detail/port_table.hpp>
 #include <string>
 #include <support/other_hosts.hpp>
 #include <vector>

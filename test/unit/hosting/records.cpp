@@ -3,9 +3,9 @@
 #include <array>
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <quorate/codecs/match.hpp>
-#include <quorate/hosting/records.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/detail/match.hpp>
+#include <quorate/hosting/detail/records.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <string>
 #include <support/journal_rig.hpp>
 #include <type_traits>

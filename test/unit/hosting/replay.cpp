@@ -2,9 +2,9 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/hosting/records.hpp>
-#include <quorate/hosting/replay.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/hosting/detail/records.hpp>
+#include <quorate/hosting/detail/replay.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <support/journal_rig.hpp>
 
 BOOST_AUTO_TEST_SUITE(hosting_replay)

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 #include <boost/test/unit_test.hpp>
-#include <quorate/hosting/replica_fate.hpp>
+#include <quorate/hosting/detail/replica_fate.hpp>
 
 BOOST_AUTO_TEST_SUITE(hosting_replica_fate)
 

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <deque>
-#include <quorate/hosting/shared_identity.hpp>
+#include <quorate/hosting/detail/shared_identity.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(hosting_shared_identity)

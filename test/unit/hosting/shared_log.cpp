@@ -11,12 +11,12 @@
 #include <memory>
 #include <optional>
 #include <quorate/clocks/manual.hpp>
-#include <quorate/hosting/shared_log.hpp>
+#include <quorate/hosting/detail/shared_log.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/state_machine.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/crash_strikes.hpp>
+#include <quorate/testing/detail/crash_strikes.hpp>
 #include <quorate/testing/log_store_crash_suite.hpp>
 #include <quorate/testing/log_store_suite.hpp>
 #include <quorate/testing/snapshot_store_suite.hpp>

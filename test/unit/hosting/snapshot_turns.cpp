@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/hosting/snapshot_turns.hpp>
+#include <quorate/hosting/detail/snapshot_turns.hpp>
 #include <support/other_hosts.hpp>
 #include <vector>
 

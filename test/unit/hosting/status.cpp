@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/hosting/diagnosis.hpp>
+#include <quorate/hosting/detail/diagnosis.hpp>
 #include <quorate/hosting/status.hpp>
 #include <vector>
 

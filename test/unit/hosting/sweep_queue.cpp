@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/hosting/sweep_queue.hpp>
+#include <quorate/hosting/detail/sweep_queue.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(hosting_sweep_queue)

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/hosting/thread_share.hpp>
+#include <quorate/hosting/detail/thread_share.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(hosting_thread_share)

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/hosting/tick_schedule.hpp>
+#include <quorate/hosting/detail/tick_schedule.hpp>
 
 BOOST_AUTO_TEST_SUITE(hosting_tick_schedule)
 

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/hosting/wake_budget.hpp>
+#include <quorate/hosting/detail/wake_budget.hpp>
 
 BOOST_AUTO_TEST_SUITE(hosting_wake_budget)
 

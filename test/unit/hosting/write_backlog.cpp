@@ -5,7 +5,7 @@
 #include <chrono>
 #include <cstdint>
 #include <deque>
-#include <quorate/hosting/write_backlog.hpp>
+#include <quorate/hosting/detail/write_backlog.hpp>
 #include <utility>
 #include <vector>
 

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <optional>
 #include <protocol/laws/cores.hpp>
-#include <quorate/core/effects.hpp>
+#include <quorate/core/detail/effects.hpp>
 #include <quorate/message.hpp>
 #include <string>
 #include <unit/testing/laws/entry.hpp>

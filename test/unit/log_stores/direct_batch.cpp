@@ -3,10 +3,10 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/log_stores/direct_batch.hpp>
+#include <quorate/log_stores/detail/direct_batch.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <support/store_calls.hpp>
 
 BOOST_AUTO_TEST_SUITE(log_stores_direct_batch)

@@ -4,11 +4,11 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/log_stores/direct_queue.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/log_stores/detail/direct_queue.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <support/store_calls.hpp>
 
 BOOST_AUTO_TEST_SUITE(log_stores_direct_queue)

@@ -5,10 +5,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>
-#include <quorate/log_stores/log_repair.hpp>
+#include <quorate/log_stores/detail/log_repair.hpp>
 #include <quorate/log_stores/posix_files.hpp>
 #include <quorate/log_stores/wal.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <span>
 #include <string>
 #include <support/store_calls.hpp>

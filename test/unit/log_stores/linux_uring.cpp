@@ -3,10 +3,10 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/log_stores/linux_uring.hpp>
+#include <quorate/log_stores/detail/linux_uring.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/log_stores/wal.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <support/direct_writes.hpp>
 #include <support/store_calls.hpp>
 #include <support/temporary_directory.hpp>

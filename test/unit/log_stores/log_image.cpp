@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/log_stores/log_image.hpp>
+#include <quorate/log_stores/detail/log_image.hpp>
 
 BOOST_AUTO_TEST_SUITE(log_stores_log_image)
 

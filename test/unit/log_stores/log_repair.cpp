@@ -4,7 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/log_stores/log_repair.hpp>
+#include <quorate/log_stores/detail/log_repair.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/testing/crash_disk.hpp>
 #include <string>

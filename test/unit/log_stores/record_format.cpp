@@ -1,9 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/log_stores/batch_builder.hpp>
-#include <quorate/log_stores/record_format.hpp>
-#include <quorate/log_stores/segment.hpp>
+#include <quorate/log_stores/detail/batch_builder.hpp>
+#include <quorate/log_stores/detail/record_format.hpp>
+#include <quorate/log_stores/detail/segment.hpp>
 #include <random>
 #include <support/log_facts.hpp>
 #include <utility>

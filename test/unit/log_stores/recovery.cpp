@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <functional>
-#include <quorate/log_stores/batch_builder.hpp>
-#include <quorate/log_stores/recovery.hpp>
+#include <quorate/log_stores/detail/batch_builder.hpp>
+#include <quorate/log_stores/detail/recovery.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/testing/crash_disk.hpp>
 #include <random>

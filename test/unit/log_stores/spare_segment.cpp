@@ -5,8 +5,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/log_stores/segment.hpp>
-#include <quorate/log_stores/spare_segment.hpp>
+#include <quorate/log_stores/detail/segment.hpp>
+#include <quorate/log_stores/detail/spare_segment.hpp>
 #include <quorate/testing/crash_disk.hpp>
 #include <vector>
 

@@ -5,13 +5,13 @@
 #include <filesystem>
 #include <fstream>
 #include <quorate/backups/file.hpp>
-#include <quorate/log_stores/store_directory.hpp>
+#include <quorate/log_stores/detail/store_directory.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/log_stores/wal.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
-#include <quorate/testing/log_facts.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <string>
 #include <support/store_calls.hpp>
 #include <support/temporary_directory.hpp>

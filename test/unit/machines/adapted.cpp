@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/detail/machine/machine_traits.hpp>
 #include <quorate/machines/adapted.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/testing/state_machine_suite.hpp>

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <map>
 #include <quorate/codecs/reader.hpp>
-#include <quorate/codecs/splitmix64.hpp>
 #include <quorate/codecs/writer.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/machines/session_table.hpp>
 #include <quorate/shared_bytes.hpp>
 #include <string>

@@ -6,7 +6,7 @@
 #include <optional>
 #include <ostream>
 #include <quorate/codec.hpp>
-#include <quorate/driver/machine/machine_state.hpp>
+#include <quorate/driver/detail/machine/machine_state.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/state_machine.hpp>

@@ -3,10 +3,10 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/driver/machine/machine_traits.hpp>
+#include <quorate/driver/detail/machine/machine_traits.hpp>
+#include <quorate/machines/detail/signatures.hpp>
 #include <quorate/machines/sessions.hpp>
-#include <quorate/machines/signatures.hpp>
-#include <quorate/service/machine/interface.hpp>
+#include <quorate/service/detail/machine/interface.hpp>
 #include <string>
 #include <support/job_queues.hpp>
 #include <variant>

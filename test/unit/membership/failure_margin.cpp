@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/membership/failure_margin.hpp>
+#include <quorate/membership/detail/failure_margin.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <string>
 #include <vector>

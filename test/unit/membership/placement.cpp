@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <optional>
-#include <quorate/membership/placement.hpp>
+#include <quorate/membership/detail/placement.hpp>
 #include <quorate/membership/wanted.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/term_policy.hpp>

@@ -7,10 +7,10 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
-#include <quorate/driver/lone_survivor.hpp>
-#include <quorate/membership/laws.hpp>
+#include <quorate/driver/detail/recovery/lone_survivor.hpp>
+#include <quorate/membership/detail/laws.hpp>
+#include <quorate/membership/detail/rule_check.hpp>
 #include <quorate/membership/plan.hpp>
-#include <quorate/membership/rule_check.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/joint.hpp>
 #include <quorate/quorums/leased.hpp>

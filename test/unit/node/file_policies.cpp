@@ -4,7 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/log_stores/wal_options.hpp>
-#include <quorate/node/file_policies.hpp>
+#include <quorate/node/detail/file_policies.hpp>
 #include <quorate/snapshot_stores/file_options.hpp>
 #include <quorate/snapshot_stores/memory.hpp>
 #include <string>

@@ -8,7 +8,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstddef>
-#include <quorate/driver/calls/initiations.hpp>
+#include <quorate/driver/detail/calls/initiations.hpp>
 #include <quorate/node/retry.hpp>
 #include <set>
 #include <utility>

@@ -9,7 +9,7 @@
 #include <map>
 #include <optional>
 #include <quorate/codec.hpp>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/node/session_window.hpp>

@@ -5,13 +5,13 @@
 #include <chrono>
 #include <cstddef>
 #include <fstream>
-#include <kv/server/client_numbers.hpp>
+#include <programs/kv/server/client_numbers.hpp>
 #include <quorate/observers/catalog_metrics.hpp>
-#include <quorate/observers/exposition.hpp>
+#include <quorate/observers/detail/exposition.hpp>
 #include <quorate/observers/host_metrics.hpp>
 #include <quorate/observers/metrics.hpp>
-#include <quorate/service/machine/service_metrics.hpp>
-#include <quorate/service/port/reload_metrics.hpp>
+#include <quorate/service/detail/machine/service_metrics.hpp>
+#include <quorate/service/detail/port/reload_metrics.hpp>
 #include <quorate/testing/observer_suite.hpp>
 #include <set>
 #include <sstream>
@@ -430,7 +430,7 @@ BOOST_AUTO_TEST_CASE(the_page_lists_all_metrics) {
     check_section("service", service::service_metrics{any_service}.text() + of_port.take());
     observers::exposition of_kv;
     kv::client_numbers{}.put(of_kv, 0, 0);
-    check_page("../example/kv/README.md", of_kv.take());
+    check_page("../example/programs/kv/README.md", of_kv.take());
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/observers/repeated_lines.hpp>
+#include <quorate/observers/detail/repeated_lines.hpp>
 #include <string>
 #include <vector>
 

@@ -3,8 +3,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/piloting/decision.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/piloting/detail/decision.hpp>
 #include <string>
 #include <utility>
 #include <vector>

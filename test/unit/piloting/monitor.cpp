@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/piloting/monitor.hpp>
+#include <quorate/piloting/detail/monitor.hpp>
 #include <string>
 #include "observed_cluster.hpp"
 #include "servers.hpp"

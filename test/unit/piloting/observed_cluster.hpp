@@ -9,8 +9,8 @@
 #include <quorate/known_types.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/wanted.hpp>
-#include <quorate/piloting/change.hpp>
-#include <quorate/piloting/observation.hpp>
+#include <quorate/piloting/detail/change.hpp>
+#include <quorate/piloting/detail/observation.hpp>
 #include <quorate/quorums/renaming.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/term_policy.hpp>

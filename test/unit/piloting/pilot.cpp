@@ -7,7 +7,7 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/piloting/pilot.hpp>
+#include <quorate/piloting/detail/pilot.hpp>
 #include <quorate/quorum_system.hpp>
 #include <string>
 #include <string_view>

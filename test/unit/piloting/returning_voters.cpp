@@ -3,9 +3,9 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <optional>
-#include <quorate/driver/affiliation.hpp>
-#include <quorate/piloting/decision.hpp>
-#include <quorate/piloting/returning_voters.hpp>
+#include <quorate/driver/detail/autopilot/affiliation.hpp>
+#include <quorate/piloting/detail/decision.hpp>
+#include <quorate/piloting/detail/returning_voters.hpp>
 #include <string>
 #include <support/own_quorums.hpp>
 #include "servers.hpp"

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <optional>
-#include <quorate/piloting/decision.hpp>
-#include <quorate/piloting/ruled_seats.hpp>
+#include <quorate/piloting/detail/decision.hpp>
+#include <quorate/piloting/detail/ruled_seats.hpp>
 #include <quorate/quorums/rule_of.hpp>
 #include <string>
 #include <string_view>

@@ -6,8 +6,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/piloting/seat_search.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/piloting/detail/seat_search.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <set>

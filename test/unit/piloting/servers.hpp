@@ -6,7 +6,7 @@
 #include <chrono>
 #include <cstdint>
 #include <quorate/node/autopilot_status.hpp>
-#include <quorate/piloting/situation.hpp>
+#include <quorate/piloting/detail/situation.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>

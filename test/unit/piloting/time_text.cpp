@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/piloting/time_text.hpp>
+#include <quorate/piloting/detail/time_text.hpp>
 
 BOOST_AUTO_TEST_SUITE(piloting_time_text)
 

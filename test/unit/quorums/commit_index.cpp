@@ -6,7 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/quorums/any_of.hpp>
-#include <quorate/quorums/commit_index.hpp>
+#include <quorate/quorums/detail/commit_index.hpp>
 #include <quorate/quorums/dual.hpp>
 #include <quorate/quorums/flexible.hpp>
 #include <quorate/quorums/hierarchical.hpp>

@@ -6,10 +6,10 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
-#include <quorate/quorums/gate_meeting.hpp>
+#include <quorate/quorums/detail/gate_meeting.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 #include <quorate/quorums/intersection.hpp>
-#include <quorate/quorums/truth_table.hpp>
 #include <support/seeds.hpp>
 #include <utility>
 #include <vector>

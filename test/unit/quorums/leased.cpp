@@ -6,9 +6,9 @@
 #include <cstdint>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/membership/configuration_text.hpp>
+#include <quorate/membership/detail/configuration_text.hpp>
+#include <quorate/quorums/detail/lease.hpp>
 #include <quorate/quorums/flexible.hpp>
-#include <quorate/quorums/lease.hpp>
 #include <quorate/quorums/leased.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/obligations.hpp>

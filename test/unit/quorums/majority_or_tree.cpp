@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/quorums/from_tree.hpp>
-#include <quorate/quorums/majority_or_tree.hpp>
+#include <quorate/quorums/detail/from_tree.hpp>
+#include <quorate/quorums/detail/majority_or_tree.hpp>
 
 BOOST_AUTO_TEST_SUITE(quorums_majority_or_tree)
 

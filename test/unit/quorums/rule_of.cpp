@@ -8,10 +8,10 @@
 #include <cstdlib>
 #include <functional>
 #include <map>
-#include <quorate/codecs/splitmix64.hpp>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/membership/report.hpp>
 #include <quorate/node/start.hpp>
-#include <quorate/quorums/from_tree.hpp>
+#include <quorate/quorums/detail/from_tree.hpp>
 #include <quorate/quorums/rule_of.hpp>
 #include <stdexcept>
 #include <string>

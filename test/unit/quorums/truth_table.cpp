@@ -4,7 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/quorums/truth_table.hpp>
+#include <quorate/quorums/detail/truth_table.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(quorums_truth_table)

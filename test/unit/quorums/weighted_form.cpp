@@ -6,11 +6,11 @@
 #include <cstddef>
 #include <cstdint>
 #include <numeric>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/quorums/majority_or_tree.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/quorums/detail/majority_or_tree.hpp>
+#include <quorate/quorums/detail/system_text.hpp>
 #include <quorate/quorums/renaming.hpp>
 #include <quorate/quorums/rule_of.hpp>
-#include <quorate/quorums/system_text.hpp>
 #include <string>
 #include <vector>
 

@@ -2,10 +2,10 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/log_stores/record_format.hpp>
-#include <quorate/log_stores/segment.hpp>
-#include <quorate/sim/disk_use.hpp>
-#include <quorate/snapshot_stores/file_format.hpp>
+#include <quorate/log_stores/detail/record_format.hpp>
+#include <quorate/log_stores/detail/segment.hpp>
+#include <quorate/sim/detail/disk_use.hpp>
+#include <quorate/snapshot_stores/detail/file_format.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(sim_disk_use)

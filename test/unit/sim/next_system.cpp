@@ -5,8 +5,8 @@
 #include <chrono>
 #include <optional>
 #include <own_quorum/primary_plus_one.hpp>
-#include <quorate/sim/next_system.hpp>
-#include <quorate/sim/report.hpp>
+#include <quorate/sim/detail/next_system.hpp>
+#include <quorate/sim/detail/report.hpp>
 #include <quorate/sim/subject.hpp>
 #include <set>
 #include <string>

@@ -7,8 +7,8 @@
 #include <quorate/membership/configuration.hpp>
 #include <quorate/message.hpp>
 #include <quorate/quorums/majority.hpp>
-#include <quorate/sim/decision_rule.hpp>
-#include <quorate/sim/oracles.hpp>
+#include <quorate/sim/detail/decision_rule.hpp>
+#include <quorate/sim/detail/oracles.hpp>
 #include <string>
 #include <utility>
 #include <vector>

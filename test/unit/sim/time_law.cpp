@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/sim/time_law.hpp>
+#include <quorate/sim/detail/time_law.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(sim_time_law)

@@ -6,12 +6,12 @@
 #include <cstdint>
 #include <fstream>
 #include <optional>
-#include <quorate/log_stores/file_stamp.hpp>
+#include <quorate/hosting/detail/lazy_files.hpp>
+#include <quorate/log_stores/detail/file_stamp.hpp>
+#include <quorate/snapshot_stores/detail/range_writer.hpp>
+#include <quorate/snapshot_stores/detail/read_all.hpp>
 #include <quorate/snapshot_stores/files.hpp>
-#include <quorate/snapshot_stores/lazy_files.hpp>
-#include <quorate/snapshot_stores/range_writer.hpp>
-#include <quorate/snapshot_stores/read_all.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <span>
 #include <string>
 #include <support/directory_contents.hpp>

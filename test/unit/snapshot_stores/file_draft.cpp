@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/snapshot_stores/files.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <support/temporary_directory.hpp>
 
 #ifdef __linux__

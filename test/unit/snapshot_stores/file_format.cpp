@@ -5,9 +5,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/snapshot_stores/file_format.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/snapshot_stores/detail/file_format.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <string>
 #include <vector>
 

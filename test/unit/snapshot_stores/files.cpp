@@ -8,7 +8,7 @@
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/snapshot_stores/files.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <quorate/testing/snapshot_store_suite.hpp>
 #include <span>
 #include <sstream>

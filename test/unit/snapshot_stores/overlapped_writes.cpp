@@ -4,9 +4,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/snapshot_stores/file_draft.hpp>
+#include <quorate/snapshot_stores/detail/file_draft.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <string>
 #include <vector>
 

@@ -6,11 +6,11 @@
 #include <cstdint>
 #include <list>
 #include <optional>
-#include <quorate/log_stores/file_stamp.hpp>
+#include <quorate/log_stores/detail/file_stamp.hpp>
+#include <quorate/snapshot_stores/detail/range_writer.hpp>
 #include <quorate/snapshot_stores/files.hpp>
-#include <quorate/snapshot_stores/range_writer.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <quorate/testing/snapshot_store_suite.hpp>
 #include <random>
 #include <span>

@@ -12,7 +12,7 @@
 #include <quorate/clocks/boottime.hpp>
 #include <quorate/clocks/manual.hpp>
 #include <quorate/clocks/steady.hpp>
-#include <quorate/sim/clock.hpp>
+#include <quorate/sim/detail/clock.hpp>
 #include <quorate/testing/clock_suite.hpp>
 #include <string>
 #include <utility>

@@ -4,12 +4,12 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <kv/store.hpp>
 #include <limits>
 #include <map>
 #include <new>
 #include <optional>
-#include <quorate/sim/registers.hpp>
+#include <programs/kv/store.hpp>
+#include <quorate/sim/detail/registers.hpp>
 #include <quorate/testing/codec_suite.hpp>
 #include <stdexcept>
 #include <string>

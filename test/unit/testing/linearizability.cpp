@@ -7,8 +7,8 @@
 #include <cstdint>
 #include <numeric>
 #include <optional>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/testing/linearizability.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/testing/detail/linearizability.hpp>
 #include <support/seeds.hpp>
 #include <vector>
 

@@ -4,12 +4,12 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <kv/store.hpp>
 #include <map>
 #include <memory>
 #include <optional>
+#include <programs/kv/store.hpp>
 #include <quorate/codec.hpp>
-#include <quorate/sim/registers.hpp>
+#include <quorate/sim/detail/registers.hpp>
 #include <quorate/testing/state_machine_suite.hpp>
 #include <span>
 #include <stdexcept>

@@ -9,7 +9,7 @@
 #include <functional>
 #include <map>
 #include <quorate/log_store.hpp>
-#include <quorate/log_stores/log_outline.hpp>
+#include <quorate/log_stores/detail/log_outline.hpp>
 #include <stdexcept>
 #include <string>
 #include <utility>

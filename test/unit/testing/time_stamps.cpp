@@ -9,9 +9,9 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/deadlines.hpp>
+#include <quorate/testing/detail/time_stamps.hpp>
 #include <quorate/testing/durable_machine_suite.hpp>
 #include <quorate/testing/state_machine_suite.hpp>
-#include <quorate/testing/time_stamps.hpp>
 #include <span>
 #include <stdexcept>
 #include <string>

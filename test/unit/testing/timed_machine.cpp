@@ -3,8 +3,8 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <locks/locks.hpp>
 #include <optional>
+#include <programs/locks/locks.hpp>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/testing/timed_machine.hpp>
 #include <stdexcept>

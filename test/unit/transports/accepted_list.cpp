@@ -8,7 +8,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/transport.hpp>
-#include <quorate/transports/accepted_list.hpp>
+#include <quorate/transports/detail/accepted_list.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(transports_accepted_list)

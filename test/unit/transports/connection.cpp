@@ -4,7 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <optional>
-#include <quorate/transports/connection.hpp>
+#include <quorate/transports/detail/connection.hpp>
 #include <set>
 #include <string>
 #include <utility>

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <cstring>
 #include <optional>
-#include <quorate/transports/frame.hpp>
-#include <quorate/transports/joining_reader.hpp>
-#include <quorate/transports/outbox.hpp>
+#include <quorate/transports/detail/frame.hpp>
+#include <quorate/transports/detail/joining_reader.hpp>
+#include <quorate/transports/detail/outbox.hpp>
 #include <support/random_messages.hpp>
 #include <vector>
 

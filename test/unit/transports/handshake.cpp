@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <fstream>
 #include <iterator>
-#include <quorate/transports/handshake.hpp>
+#include <quorate/transports/detail/handshake.hpp>
 #include <random>
 #include <span>
 #include <string>

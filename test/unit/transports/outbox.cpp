@@ -5,9 +5,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
-#include <quorate/transports/joining_reader.hpp>
-#include <quorate/transports/lane.hpp>
-#include <quorate/transports/outbox.hpp>
+#include <quorate/transports/detail/joining_reader.hpp>
+#include <quorate/transports/detail/lane.hpp>
+#include <quorate/transports/detail/outbox.hpp>
 #include <support/random_messages.hpp>
 #include <utility>
 #include <vector>

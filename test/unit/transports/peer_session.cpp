@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/transports/address.hpp>
-#include <quorate/transports/peer_session.hpp>
+#include <quorate/transports/detail/address.hpp>
+#include <quorate/transports/detail/peer_session.hpp>
 #include <set>
 
 BOOST_AUTO_TEST_SUITE(transports_peer_session)

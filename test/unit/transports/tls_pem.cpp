@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <fstream>
 #include <iterator>
-#include <quorate/transports/tls_pem.hpp>
+#include <quorate/transports/detail/tls_pem.hpp>
 #include <string>
 #include <support/authority.hpp>
 #include <vector>

@@ -11,7 +11,7 @@
 #include <cstddef>
 #include <cstdlib>
 #include <optional>
-#include <quorate/transports/tls_session.hpp>
+#include <quorate/transports/detail/tls_session.hpp>
 #include <span>
 #include <string>
 #include <support/authority.hpp>

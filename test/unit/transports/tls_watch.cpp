@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/transports/tls_watch.hpp>
+#include <quorate/transports/detail/tls_watch.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(transports_tls_watch)

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <array>
 #include <boost/test/unit_test.hpp>
-#include <quorate/transports/wire.hpp>
+#include <quorate/transports/detail/wire.hpp>
 #include <string>
 #include <support/random_messages.hpp>
 

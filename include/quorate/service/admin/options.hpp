@@ -6,10 +6,10 @@
 #include <functional>
 #include <memory>
 #include <quorate/observers/metrics.hpp>
-#include <quorate/service/admin/hints.hpp>
-#include <quorate/service/http/limits.hpp>
-#include <quorate/service/port/any_tls.hpp>
-#include <quorate/service/port/port_log.hpp>
+#include <quorate/service/detail/admin/hints.hpp>
+#include <quorate/service/detail/http/limits.hpp>
+#include <quorate/service/detail/port/any_tls.hpp>
+#include <quorate/service/detail/port/port_log.hpp>
 #include <string>
 #include <vector>
 

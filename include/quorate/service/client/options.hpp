@@ -8,15 +8,15 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/machines/earlier_answers.hpp>
+#include <quorate/machines/detail/earlier_answers.hpp>
 #include <quorate/node/retry.hpp>
-#include <quorate/service/client/trust.hpp>
-#include <quorate/service/port/any_tls.hpp>
-#include <quorate/service/text/addresses.hpp>
-#include <quorate/service/text/words.hpp>
+#include <quorate/service/detail/client/trust.hpp>
+#include <quorate/service/detail/port/any_tls.hpp>
+#include <quorate/service/detail/text/addresses.hpp>
+#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <vector>
 

@@ -4,8 +4,8 @@
 #define QUORATE_SERVICE_GROUPS_CATALOG_SRC_HPP
 
 #include <memory>
-#include <quorate/cataloging/shell.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/cataloging/detail/shell.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #include <quorate/service/groups/options.hpp>
 
 /// The catalog that src.hpp needs. In one file, the two would take 3 GB to compile.

@@ -5,8 +5,8 @@
 
 #include <quorate/driver/engine.hpp>
 #include <quorate/hosting/host_engine.hpp>
-#include <quorate/node/default_parts.hpp>
-#include <quorate/service/groups/main.hpp>
+#include <quorate/node/detail/default_parts.hpp>
+#include <quorate/service/detail/groups/process/main.hpp>
 #include <quorate/service/groups/options.hpp>
 
 /// The process and the host of `serve_groups` with its default policies, for a program

@@ -4,8 +4,8 @@
 #define QUORATE_SERVICE_GROUPS_TLS_CATALOG_SRC_HPP
 
 #include <memory>
-#include <quorate/cataloging/shell.hpp>
-#include <quorate/node/default_parts.hpp>
+#include <quorate/cataloging/detail/shell.hpp>
+#include <quorate/node/detail/default_parts.hpp>
 #include <quorate/service/groups/tls_policies.hpp>
 
 /// The catalog that tls_src.hpp needs. In one file, the two would take 3 GB to compile.

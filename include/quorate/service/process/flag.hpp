@@ -7,11 +7,11 @@
 #include <chrono>
 #include <cstdint>
 #include <functional>
-#include <quorate/codecs/concat.hpp>
-#include <quorate/service/text/escape.hpp>
-#include <quorate/service/text/odd_characters.hpp>
-#include <quorate/service/text/units.hpp>
-#include <quorate/service/text/words.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/service/detail/text/escape.hpp>
+#include <quorate/service/detail/text/odd_characters.hpp>
+#include <quorate/service/detail/text/units.hpp>
+#include <quorate/service/detail/text/words.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <type_traits>

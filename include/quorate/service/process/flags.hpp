@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <cstddef>
 #include <functional>
-#include <quorate/codecs/concat.hpp>
+#include <quorate/detail/concat.hpp>
+#include <quorate/service/detail/text/nearest_name.hpp>
+#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/process/flag.hpp>
-#include <quorate/service/text/nearest_name.hpp>
-#include <quorate/service/text/words.hpp>
 #include <quorate/version.hpp>
 #include <span>
 #include <string>
@@ -18,7 +18,7 @@
 #include <vector>
 
 // Hides macros of other libraries from this header.
-#include <quorate/macros/push.hpp>
+#include <quorate/detail/push.hpp>
 
 /// A command line as a table of flags, from which its parser and its help follow. Pure.
 namespace quorate::inline v1::service {
@@ -202,6 +202,6 @@ private:
 
 }  // namespace quorate::inline v1::service
 
-#include <quorate/macros/pop.hpp>
+#include <quorate/detail/pop.hpp>
 
 #endif

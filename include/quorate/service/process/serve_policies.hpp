@@ -7,7 +7,7 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
-#include <quorate/service/process/server_observer.hpp>
+#include <quorate/service/detail/process/server_observer.hpp>
 
 namespace quorate::inline v1 {
 

@@ -6,7 +6,7 @@
 #include <concepts>
 #include <cstddef>
 #include <functional>
-#include <quorate/node/rule_converter.hpp>
+#include <quorate/node/detail/rule_converter.hpp>
 #include <quorate/node/start.hpp>
 #include <quorate/quorums/rule_of.hpp>
 #include <utility>

@@ -6,8 +6,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <memory>
-#include <quorate/driver/calls/due_handlers.hpp>
-#include <quorate/driver/calls/operation.hpp>
+#include <quorate/driver/detail/calls/due_handlers.hpp>
+#include <quorate/driver/detail/calls/operation.hpp>
 #include <stdexcept>
 #include <tuple>
 #include <utility>

@@ -3,7 +3,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/test/unit_test.hpp>
-#include <quorate/driver/calls/no_token.hpp>
+#include <quorate/driver/detail/calls/no_token.hpp>
 #include <type_traits>
 
 BOOST_AUTO_TEST_SUITE(driver_calls_no_token)

@@ -6,10 +6,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <quorate/driver/entry_batch.hpp>
-#include <quorate/driver/machine/applier.hpp>
+#include <quorate/core/detail/entry_batch.hpp>
+#include <quorate/driver/detail/machine/applier.hpp>
 #include <quorate/machines/adapted.hpp>
-#include <quorate/membership/era.hpp>
+#include <quorate/membership/detail/era.hpp>
 #include <quorate/since.hpp>
 #include <quorate/state_machine.hpp>
 #include <span>

@@ -5,7 +5,7 @@
 #include <chrono>
 #include <cstdint>
 #include <deque>
-#include <quorate/driver/snapshots/chunk_window.hpp>
+#include <quorate/driver/detail/snapshots/chunk_window.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_chunk_window)

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/driver/snapshots/divergence_monitor.hpp>
+#include <quorate/driver/detail/snapshots/divergence_monitor.hpp>
 #include <string>
 #include <vector>
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/driver/snapshots/early_compaction.hpp>
+#include <quorate/driver/detail/snapshots/early_compaction.hpp>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_early_compaction)
 

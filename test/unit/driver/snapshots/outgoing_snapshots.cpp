@@ -4,9 +4,9 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
-#include <quorate/driver/snapshots/outgoing_snapshots.hpp>
+#include <quorate/driver/detail/snapshots/outgoing_snapshots.hpp>
 #include <quorate/node/policies.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <support/snapshot_policies.hpp>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_outgoing_snapshots)

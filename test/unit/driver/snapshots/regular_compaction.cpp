@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/driver/snapshots/regular_compaction.hpp>
+#include <quorate/driver/detail/snapshots/regular_compaction.hpp>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_regular_compaction)
 

@@ -4,9 +4,9 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <map>
-#include <quorate/driver/snapshots/snapshot_lender.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_lender.hpp>
 #include <quorate/node/policies.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <support/snapshot_policies.hpp>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_snapshot_lender)

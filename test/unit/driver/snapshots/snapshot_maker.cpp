@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/driver/snapshots/snapshot_maker.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_maker.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <support/snapshot_policies.hpp>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_snapshot_maker)

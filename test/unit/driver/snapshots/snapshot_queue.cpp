@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/driver/snapshots/snapshot_queue.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_queue.hpp>
 #include <quorate/message.hpp>
 #include <string>
 #include <utility>

@@ -3,9 +3,9 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/driver/snapshots/snapshot_readers.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_readers.hpp>
 #include <quorate/node/policies.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <support/snapshot_policies.hpp>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_snapshot_readers)

@@ -4,10 +4,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/codecs/crc32c.hpp>
-#include <quorate/driver/snapshots/snapshot_receiver.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_receiver.hpp>
 #include <quorate/message.hpp>
 #include <quorate/testing/crash_disk.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <quorate/transport.hpp>
 #include <support/snapshot_policies.hpp>
 #include <support/whole_node.hpp>

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/driver/snapshots/snapshot_schedule.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_schedule.hpp>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_snapshot_schedule)
 

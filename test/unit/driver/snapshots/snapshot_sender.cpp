@@ -3,11 +3,11 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/driver/snapshots/snapshot_sender.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_sender.hpp>
 #include <quorate/message.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/policies.hpp>
-#include <quorate/testing/snapshot_sample.hpp>
+#include <quorate/testing/detail/snapshot_sample.hpp>
 #include <quorate/transport.hpp>
 #include <support/snapshot_policies.hpp>
 #include <utility>

@@ -5,7 +5,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/driver/snapshots/snapshot_space.hpp>
+#include <quorate/driver/detail/snapshots/snapshot_space.hpp>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_snapshot_space)
 

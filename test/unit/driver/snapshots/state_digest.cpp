@@ -2,9 +2,9 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/codecs/type_rows.hpp>
-#include <quorate/driver/snapshots/state_digest.hpp>
-#include <quorate/driver/snapshots/state_types.hpp>
+#include <quorate/codecs/detail/type_rows.hpp>
+#include <quorate/driver/detail/snapshots/state_digest.hpp>
+#include <quorate/driver/detail/snapshots/state_types.hpp>
 #include <variant>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_state_digest)

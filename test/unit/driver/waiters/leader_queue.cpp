@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/driver/waiters/leader_queue.hpp>
+#include <quorate/driver/detail/waiters/leader_queue.hpp>
 
 BOOST_AUTO_TEST_SUITE(driver_waiters_leader_queue)
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/driver/waiters/open_questions.hpp>
+#include <quorate/driver/detail/waiters/open_questions.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(driver_waiters_open_questions)

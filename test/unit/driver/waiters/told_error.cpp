@@ -3,7 +3,7 @@
 #include <boost/system/errc.hpp>
 #include <boost/system/system_error.hpp>
 #include <boost/test/unit_test.hpp>
-#include <quorate/driver/waiters/told_error.hpp>
+#include <quorate/driver/detail/waiters/told_error.hpp>
 #include <string>
 #include <system_error>
 

@@ -6,8 +6,8 @@
 #include <chrono>
 #include <cstddef>
 #include <optional>
-#include <quorate/driver/waiters/transfer_drain.hpp>
-#include <quorate/driver/waiters/write_waiters.hpp>
+#include <quorate/driver/detail/waiters/transfer_drain.hpp>
+#include <quorate/driver/detail/waiters/write_waiters.hpp>
 #include <string>
 #include <utility>
 #include <variant>

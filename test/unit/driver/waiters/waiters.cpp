@@ -6,11 +6,11 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <quorate/core/raft.hpp>
-#include <quorate/driver/waiters/waiters.hpp>
+#include <quorate/core/detail/raft.hpp>
+#include <quorate/driver/detail/waiters/waiters.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <quorate/node/policies.hpp>
-#include <quorate/testing/log_facts.hpp>
+#include <quorate/testing/detail/log_facts.hpp>
 #include <utility>
 #include <vector>
 

@@ -5,10 +5,10 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
-#include <quorate/driver/calls/operation.hpp>
-#include <quorate/driver/entry_batch.hpp>
-#include <quorate/driver/store_lane.hpp>
-#include <quorate/driver/waiters/watchers.hpp>
+#include <quorate/core/detail/entry_batch.hpp>
+#include <quorate/driver/detail/calls/operation.hpp>
+#include <quorate/driver/detail/disk/store_lane.hpp>
+#include <quorate/driver/detail/waiters/watchers.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/entry_run.hpp>
 #include <quorate/error_category.hpp>

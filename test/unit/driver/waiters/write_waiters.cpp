@@ -5,7 +5,7 @@
 #include <optional>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/writer.hpp>
-#include <quorate/driver/waiters/write_waiters.hpp>
+#include <quorate/driver/detail/waiters/write_waiters.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <string>

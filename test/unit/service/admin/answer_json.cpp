@@ -1,11 +1,11 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/admin/answer_json.hpp>
-#include <quorate/service/admin/host_json.hpp>
-#include <quorate/service/admin/make_view.hpp>
-#include <quorate/service/admin/visible_addresses.hpp>
-#include <quorate/service/json/parser.hpp>
+#include <quorate/service/detail/admin/answer_json.hpp>
+#include <quorate/service/detail/admin/make_view.hpp>
+#include <quorate/service/detail/admin/visible_addresses.hpp>
+#include <quorate/service/detail/groups/routes/host_json.hpp>
+#include <quorate/service/detail/json/parser.hpp>
 #include <string>
 #include <support/sample_members.hpp>
 #include <support/sample_views.hpp>

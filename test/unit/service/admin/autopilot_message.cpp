@@ -2,9 +2,9 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/service/admin/answer_json.hpp>
-#include <quorate/service/admin/autopilot_message.hpp>
-#include <quorate/service/admin/make_view.hpp>
+#include <quorate/service/detail/admin/answer_json.hpp>
+#include <quorate/service/detail/admin/autopilot_message.hpp>
+#include <quorate/service/detail/admin/make_view.hpp>
 #include <support/sample_members.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_admin_autopilot_message)

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <quorate/codecs/crc32c.hpp>
-#include <quorate/service/admin/backup_download.hpp>
+#include <quorate/service/detail/admin/backup_download.hpp>
 #include <span>
 #include <string>
 #include <vector>

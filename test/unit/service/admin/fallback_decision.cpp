@@ -1,9 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/admin/cluster_words.hpp>
-#include <quorate/service/admin/fallback_decision.hpp>
-#include <quorate/service/admin/make_view.hpp>
+#include <quorate/service/detail/admin/cluster_words.hpp>
+#include <quorate/service/detail/admin/fallback_decision.hpp>
+#include <quorate/service/detail/admin/make_view.hpp>
 #include <string>
 #include <support/sample_members.hpp>
 #include <variant>

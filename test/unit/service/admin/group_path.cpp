@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/service/admin/group_path.hpp>
+#include <quorate/service/detail/admin/group_path.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(service_admin_group_path)

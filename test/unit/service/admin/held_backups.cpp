@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstdint>
-#include <quorate/service/admin/held_backups.hpp>
+#include <quorate/service/detail/admin/held_backups.hpp>
 #include <string>
 #include <vector>
 

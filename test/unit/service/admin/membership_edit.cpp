@@ -5,8 +5,8 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
-#include <quorate/service/admin/cluster_words.hpp>
-#include <quorate/service/admin/membership_edit.hpp>
+#include <quorate/service/detail/admin/cluster_words.hpp>
+#include <quorate/service/detail/admin/membership_edit.hpp>
 #include <string>
 #include <variant>
 #include <vector>

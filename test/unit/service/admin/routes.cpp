@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <optional>
-#include <quorate/service/admin/monitor_routes.hpp>
-#include <quorate/service/admin/routes.hpp>
+#include <quorate/service/detail/admin/monitor_routes.hpp>
+#include <quorate/service/detail/admin/routes.hpp>
 #include <string>
 #include <support/port_routes.hpp>
 #include <utility>

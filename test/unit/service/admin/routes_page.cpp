@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <quorate/service/catalog/catalog_service.hpp>
+#include <quorate/service/detail/groups/catalog/catalog_service.hpp>
 #include <quorate/service/src.hpp>
 #include <span>
 #include <string>

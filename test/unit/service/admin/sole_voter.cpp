@@ -5,10 +5,10 @@
 #include <optional>
 #include <quorate/membership/wanted.hpp>
 #include <quorate/quorums/flexible.hpp>
-#include <quorate/service/admin/cluster_words.hpp>
-#include <quorate/service/admin/make_view.hpp>
-#include <quorate/service/admin/membership_edit.hpp>
-#include <quorate/service/page/working_voters.hpp>
+#include <quorate/service/detail/admin/cluster_words.hpp>
+#include <quorate/service/detail/admin/make_view.hpp>
+#include <quorate/service/detail/admin/membership_edit.hpp>
+#include <quorate/service/detail/page/working_voters.hpp>
 #include <string>
 #include <variant>
 #include <vector>

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <optional>
-#include <quorate/service/admin/status_page.hpp>
+#include <quorate/service/detail/admin/status_page.hpp>
 #include <string>
 #include <string_view>
 #include <support/sample_views.hpp>

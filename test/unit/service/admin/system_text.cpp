@@ -8,8 +8,8 @@
 #include <optional>
 #include <quorate/quorums/joint.hpp>
 #include <quorate/quorums/tie_break.hpp>
-#include <quorate/service/admin/cluster_request.hpp>
-#include <quorate/service/admin/system_text.hpp>
+#include <quorate/service/detail/admin/cluster_request.hpp>
+#include <quorate/service/detail/admin/system_text.hpp>
 #include <string>
 #include <string_view>
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/service/client/address_book.hpp>
+#include <quorate/service/detail/client/address_book.hpp>
 #include <string>
 #include <vector>
 

@@ -9,7 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <quorate/service/client/protocol.hpp>
+#include <quorate/service/detail/client/protocol.hpp>
 #include <set>
 #include <string>
 #include <support/stream_peer.hpp>

@@ -8,7 +8,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
-#include <quorate/service/client/protocol.hpp>
+#include <quorate/service/detail/client/protocol.hpp>
 #include <set>
 #include <string>
 #include <support/stream_peer.hpp>

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
-#include <quorate/membership/successor.hpp>
+#include <quorate/membership/detail/successor.hpp>
 #include "rig.hpp"
 
 BOOST_AUTO_TEST_SUITE(service_client_restores)

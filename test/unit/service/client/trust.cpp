@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/client/trust.hpp>
+#include <quorate/service/detail/client/trust.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_client_trust)
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <quorate/service/http/body_buffer.hpp>
+#include <quorate/service/detail/http/body_buffer.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(service_http_body_buffer)

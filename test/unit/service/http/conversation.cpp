@@ -4,7 +4,7 @@
 #include <chrono>
 #include <cstddef>
 #include <optional>
-#include <quorate/service/http/conversation.hpp>
+#include <quorate/service/detail/http/conversation.hpp>
 #include <string>
 #include <string_view>
 #include <vector>

@@ -3,7 +3,7 @@
 #include <boost/asio/ip/address.hpp>
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <quorate/service/http/eviction.hpp>
+#include <quorate/service/detail/http/eviction.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(service_http_eviction)

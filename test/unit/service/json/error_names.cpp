@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <fstream>
-#include <quorate/service/json/error_names.hpp>
+#include <quorate/service/detail/json/error_names.hpp>
 #include <string>
 #include <vector>
 

@@ -4,8 +4,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/service/json/numbers.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/service/detail/json/numbers.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(service_json_numbers)

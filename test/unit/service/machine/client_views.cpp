@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/machine/client_views.hpp>
+#include <quorate/service/detail/machine/client_views.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(service_machine_client_views)

@@ -8,10 +8,10 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <initializer_list>
-#include <quorate/service/json/type_of.hpp>
-#include <quorate/service/machine/openapi.hpp>
-#include <quorate/service/machine/responses.hpp>
-#include <quorate/service/machine/routes.hpp>
+#include <quorate/service/detail/json/type_of.hpp>
+#include <quorate/service/detail/machine/openapi.hpp>
+#include <quorate/service/detail/machine/responses.hpp>
+#include <quorate/service/detail/machine/routes.hpp>
 #include <string>
 #include <string_view>
 #include <support/port_routes.hpp>

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <array>
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/machine/responses.hpp>
-#include <quorate/service/machine/routes.hpp>
+#include <quorate/service/detail/machine/responses.hpp>
+#include <quorate/service/detail/machine/routes.hpp>
 #include <string>
 #include <support/port_routes.hpp>
 #include <utility>

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <optional>
-#include <quorate/service/machine/service_metrics.hpp>
-#include <quorate/service/machine/table_of.hpp>
+#include <quorate/service/detail/machine/service_metrics.hpp>
+#include <quorate/service/detail/machine/table_of.hpp>
 #include <stdexcept>
 #include <string>
 #include <support/job_queues.hpp>

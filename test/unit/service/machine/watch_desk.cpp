@@ -7,9 +7,9 @@
 #include <initializer_list>
 #include <map>
 #include <memory>
-#include <quorate/driver/entry_batch.hpp>
-#include <quorate/service/machine/table_of.hpp>
-#include <quorate/service/machine/watch_desk.hpp>
+#include <quorate/core/detail/entry_batch.hpp>
+#include <quorate/service/detail/machine/table_of.hpp>
+#include <quorate/service/detail/machine/watch_desk.hpp>
 #include <stdexcept>
 #include <string>
 #include <support/served_leases.hpp>

@@ -5,8 +5,8 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/service/machine/watch_pace.hpp>
-#include <quorate/service/machine/watch_schedule.hpp>
+#include <quorate/service/detail/machine/watch_pace.hpp>
+#include <quorate/service/detail/machine/watch_schedule.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(service_machine_watch_schedule)

@@ -4,8 +4,8 @@
 #include <chrono>
 #include <cstdint>
 #include <initializer_list>
-#include <quorate/service/admin/status_page.hpp>
-#include <quorate/service/page/autopilot_section.hpp>
+#include <quorate/service/detail/admin/status_page.hpp>
+#include <quorate/service/detail/page/autopilot_section.hpp>
 #include <string>
 #include <support/sample_views.hpp>
 

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <optional>
-#include <quorate/service/page/gate_drawing.hpp>
+#include <quorate/service/detail/page/gate_drawing.hpp>
 #include <string>
 #include <support/sample_views.hpp>
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/service/page/html.hpp>
+#include <quorate/service/detail/page/html.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(service_page_html)

@@ -3,7 +3,7 @@
 #include <openssl/evp.h>
 #include <array>
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/page/style.hpp>
+#include <quorate/service/detail/page/style.hpp>
 #include <string>
 #include <string_view>
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <optional>
-#include <quorate/service/page/verdict.hpp>
+#include <quorate/service/detail/page/verdict.hpp>
 #include <string>
 #include <support/sample_views.hpp>
 

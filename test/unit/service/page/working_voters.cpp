@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/membership/survival.hpp>
-#include <quorate/service/page/working_voters.hpp>
+#include <quorate/service/detail/page/working_voters.hpp>
 #include <random>
 #include <stdexcept>
 #include <string>

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/page/zone_margin.hpp>
+#include <quorate/service/detail/page/zone_margin.hpp>
 #include <string>
 #include <support/sample_views.hpp>
 

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
 #include <fstream>
-#include <quorate/service/port/access.hpp>
+#include <quorate/service/detail/port/access.hpp>
 #include <string>
 #include <support/temporary_directory.hpp>
 

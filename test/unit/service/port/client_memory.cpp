@@ -4,7 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <memory>
-#include <quorate/service/port/client_memory.hpp>
+#include <quorate/service/detail/port/client_memory.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_port_client_memory)
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/service/port/drain.hpp>
+#include <quorate/service/detail/port/drain.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_port_drain)
 

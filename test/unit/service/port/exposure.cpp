@@ -3,7 +3,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/test/unit_test.hpp>
 #include <initializer_list>
-#include <quorate/service/port/exposure.hpp>
+#include <quorate/service/detail/port/exposure.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(service_port_exposure)

@@ -3,8 +3,8 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/http/guard.hpp>
-#include <quorate/service/port/local_user.hpp>
+#include <quorate/service/detail/http/guard.hpp>
+#include <quorate/service/detail/port/local_user.hpp>
 #include <string>
 #include <vector>
 

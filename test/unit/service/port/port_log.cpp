@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <functional>
-#include <quorate/service/admin/program_hooks.hpp>
-#include <quorate/service/port/port_log.hpp>
+#include <quorate/service/detail/admin/program_hooks.hpp>
+#include <quorate/service/detail/port/port_log.hpp>
 #include <string>
 #include <string_view>
 

@@ -4,7 +4,7 @@
 #include <boost/asio/ip/address.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/port/turns.hpp>
+#include <quorate/service/detail/port/turns.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(service_port_turns)

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <quorate/service/process/client_limit.hpp>
+#include <quorate/service/detail/process/client_limit.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_process_client_limit)
 

@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <quorate/quorums/tie_break.hpp>
 #include <quorate/quorums/weighted.hpp>
-#include <quorate/service/process/first_quorum.hpp>
+#include <quorate/service/detail/process/first_quorum.hpp>
 #include <stdexcept>
 #include <vector>
 

@@ -2,17 +2,17 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
-#include <kv/options.hpp>
+#include <programs/kv/options.hpp>
 #include <quorate/node/policies.hpp>
-#include <quorate/service/groups/flags.hpp>
-#include <quorate/service/process/serve_flags.hpp>
+#include <quorate/service/detail/flags/serve_flags.hpp>
+#include <quorate/service/detail/groups/process/flags.hpp>
 #include <sstream>
 #include <string>
 #include <string_view>
 #include <support/generated_page.hpp>
+#include <tools/witness/options.hpp>
 #include <utility>
 #include <vector>
-#include <witness/options.hpp>
 
 namespace flags_page_test {
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
-#include <quorate/service/process/log_format.hpp>
+#include <quorate/service/detail/process/log_format.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_process_log_format)
 

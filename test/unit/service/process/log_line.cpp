@@ -5,7 +5,7 @@
 #include <array>
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <quorate/service/process/log_line.hpp>
+#include <quorate/service/detail/process/log_line.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(service_process_log_line)

@@ -3,7 +3,7 @@
 #include <boost/asio/ip/address.hpp>
 #include <boost/test/unit_test.hpp>
 #include <initializer_list>
-#include <quorate/service/process/peer_place.hpp>
+#include <quorate/service/detail/process/peer_place.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(service_process_peer_place)

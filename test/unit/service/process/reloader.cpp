@@ -5,7 +5,7 @@
 #include <chrono>
 #include <csignal>
 #include <future>
-#include <quorate/service/process/reloader.hpp>
+#include <quorate/service/detail/process/reloader.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(service_process_reloader)

@@ -5,10 +5,10 @@
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
-#include <quorate/service/admin/cluster_words.hpp>
-#include <quorate/service/admin/make_view.hpp>
-#include <quorate/service/admin/membership_edit.hpp>
-#include <quorate/service/process/served_rule.hpp>
+#include <quorate/service/detail/admin/cluster_words.hpp>
+#include <quorate/service/detail/admin/make_view.hpp>
+#include <quorate/service/detail/admin/membership_edit.hpp>
+#include <quorate/service/detail/process/served_rule.hpp>
 #include <stdexcept>
 #include <string>
 #include <variant>

@@ -6,7 +6,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <filesystem>
-#include <quorate/service/process/service_manager.hpp>
+#include <quorate/service/detail/process/service_manager.hpp>
 #include <string>
 #include <support/temporary_directory.hpp>
 

@@ -4,7 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <filesystem>
 #include <fstream>
-#include <quorate/service/process/watched_files.hpp>
+#include <quorate/service/detail/process/watched_files.hpp>
 #include <string>
 #include <support/temporary_directory.hpp>
 

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/service/stream/conversation.hpp>
+#include <quorate/service/detail/stream/conversation.hpp>
 #include <string>
 #include <support/job_queues.hpp>
 #include <support/served_machine.hpp>

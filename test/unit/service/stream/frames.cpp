@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/service/stream/frames.hpp>
-#include <quorate/service/stream/messages.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/service/detail/stream/frames.hpp>
+#include <quorate/service/detail/stream/messages.hpp>
 #include <string>
 #include <support/served_machine.hpp>
 #include <vector>

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <optional>
-#include <quorate/service/stream/result_forecast.hpp>
+#include <quorate/service/detail/stream/result_forecast.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_stream_result_forecast)
 

@@ -4,8 +4,8 @@
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/codecs/splitmix64.hpp>
-#include <quorate/service/text/base64.hpp>
+#include <quorate/detail/splitmix64.hpp>
+#include <quorate/service/detail/text/base64.hpp>
 #include <string>
 #include <utility>
 

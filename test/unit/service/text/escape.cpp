@@ -1,8 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/service/json/writer.hpp>
-#include <quorate/service/text/escape.hpp>
+#include <quorate/service/detail/json/writer.hpp>
+#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 
 BOOST_AUTO_TEST_SUITE(service_text_escape)

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <boost/test/unit_test.hpp>
 #include <cstddef>
-#include <quorate/testing/laws/configurations.hpp>
+#include <quorate/testing/detail/laws/configurations.hpp>
 #include <vector>
 #include "entry.hpp"
 

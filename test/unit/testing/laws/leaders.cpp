@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
-#include <quorate/testing/laws/leaders.hpp>
+#include <quorate/testing/detail/laws/leaders.hpp>
 #include "entry.hpp"
 
 BOOST_AUTO_TEST_SUITE(testing_laws_leaders)

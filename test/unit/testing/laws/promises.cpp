@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <quorate/message.hpp>
-#include <quorate/testing/laws/promises.hpp>
+#include <quorate/testing/detail/laws/promises.hpp>
 #include <string>
 #include "entry.hpp"
 

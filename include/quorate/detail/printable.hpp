@@ -1,0 +1,27 @@
+// Copyright (c) 2026 the quorate authors.
+// Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#ifndef QUORATE_DETAIL_PRINTABLE_HPP
+#define QUORATE_DETAIL_PRINTABLE_HPP
+
+#include <string>
+#include <string_view>
+
+namespace quorate::inline v1::codecs {
+
+/// Makes a peer's text safe to show and log: each byte that is not printable ASCII is escaped, as
+/// in "\x1b". Otherwise the peer could move the reader's cursor, or forge lines of the log
+/// (rule: strangers-cost-little).
+inline std::string printable(std::string_view text) {
+    static constexpr char digits[] = "0123456789abcdef";
+    std::string out;
+    for (char const c : text) {
+        auto const byte = static_cast<unsigned char>(c);
+        if (' ' <= c && c <= '~') out += c;
+        else out.append({'\\', 'x', digits[byte >> 4U], digits[byte & 15U]});
+    }
+    return out;
+}
+
+}  // namespace quorate::inline v1::codecs
+
+#endif
