@@ -157,4 +157,4 @@ def read_scope(text, at, space="", is_hidden=False):
 
 def read_header(path):
     text = path.read_text()
-    return read_scope(text, text.index("#define"))[0]
+    return read_scope(text, max(text.find("#define"), 0))[0]

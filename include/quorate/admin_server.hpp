@@ -3,6 +3,9 @@
 #ifndef QUORATE_ADMIN_SERVER_HPP
 #define QUORATE_ADMIN_SERVER_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/system/system_error.hpp>
 #include <boost/throw_exception.hpp>
 #include <quorate/error_category.hpp>
@@ -101,5 +104,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

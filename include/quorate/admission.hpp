@@ -3,6 +3,9 @@
 #ifndef QUORATE_ADMISSION_HPP
 #define QUORATE_ADMISSION_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <cstddef>
 #include <quorate/driver/detail/waiters/told_error.hpp>
@@ -58,5 +61,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

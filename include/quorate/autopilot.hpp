@@ -3,6 +3,9 @@
 #ifndef QUORATE_AUTOPILOT_HPP
 #define QUORATE_AUTOPILOT_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <memory>
 #include <quorate/driver/detail/calls/engine_access.hpp>
@@ -99,5 +102,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

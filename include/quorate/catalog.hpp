@@ -3,6 +3,9 @@
 #ifndef QUORATE_CATALOG_HPP
 #define QUORATE_CATALOG_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/asio/associated_cancellation_slot.hpp>
 #include <cstddef>
 #include <cstdint>
@@ -212,5 +215,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_CATALOG_ROUTES_HPP
 #define QUORATE_CATALOG_ROUTES_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <memory>
 #include <quorate/cataloging/detail/request.hpp>
 #include <quorate/cataloging/options.hpp>
@@ -36,5 +39,8 @@ std::shared_ptr<service::catalog_opener const> catalog_routes(Catalog const& of)
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_CATALOG_SRC_HPP
 #define QUORATE_CATALOG_SRC_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <memory>
 #include <quorate/cataloging/detail/shell.hpp>
 #include <quorate/node/detail/default_parts.hpp>
@@ -16,5 +19,8 @@ template catalog_handle attach(std::shared_ptr<hosting::host_engine<default_poli
                                catalog_options);
 
 }  // namespace quorate::inline v1::cataloging
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_CLIENT_HPP
 #define QUORATE_CLIENT_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #ifdef BOOST_ASIO_USE_TS_EXECUTOR_AS_DEFAULT
 #error "client needs Asio's standard executors; remove BOOST_ASIO_USE_TS_EXECUTOR_AS_DEFAULT"
 #endif
@@ -282,5 +285,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_CLIENT_TLS_HPP
 #define QUORATE_CLIENT_TLS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <array>
 #include <cstdint>
 #include <memory>
@@ -96,5 +99,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_CODEC_HPP
 #define QUORATE_CODEC_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -235,5 +238,8 @@ constexpr auto fingerprints_upto() {
 }
 
 }  // namespace quorate::inline v1::codecs
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_COW_MAP_HPP
 #define QUORATE_COW_MAP_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <boost/throw_exception.hpp>
 #include <concepts>
@@ -277,5 +280,8 @@ struct deferral<cow_map<Key, T, Less>> {
 };
 
 }  // namespace quorate::inline v1::codecs
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

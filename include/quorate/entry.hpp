@@ -3,6 +3,9 @@
 #ifndef QUORATE_ENTRY_HPP
 #define QUORATE_ENTRY_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/container/small_vector.hpp>
 #include <cstddef>
 #include <cstdint>
@@ -13,9 +16,6 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -141,6 +141,7 @@ inline std::optional<entry_run> check_run(log_index first, std::uint32_t count,
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

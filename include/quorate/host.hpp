@@ -3,6 +3,9 @@
 #ifndef QUORATE_HOST_HPP
 #define QUORATE_HOST_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/asio/associated_cancellation_slot.hpp>
 #include <concepts>
 #include <cstdint>
@@ -274,5 +277,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

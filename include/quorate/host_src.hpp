@@ -3,6 +3,9 @@
 #ifndef QUORATE_HOST_SRC_HPP
 #define QUORATE_HOST_SRC_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <quorate/driver/engine.hpp>
 #include <quorate/hosting/detail/hosted_policies.hpp>
 #include <quorate/node/detail/default_parts.hpp>
@@ -56,5 +59,8 @@ template failure service::open_host_port(
 #endif
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

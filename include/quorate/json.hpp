@@ -3,6 +3,9 @@
 #ifndef QUORATE_JSON_HPP
 #define QUORATE_JSON_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <memory>
 #include <quorate/codec.hpp>
 #include <quorate/failure.hpp>
@@ -75,5 +78,8 @@ std::string json_schema(json_schema_for use = json_schema_for::input) {
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_PARSE_MEMBERS_HPP
 #define QUORATE_PARSE_MEMBERS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/system/system_error.hpp>
 #include <boost/throw_exception.hpp>
 #include <quorate/errc.hpp>
@@ -39,5 +42,8 @@ inline std::vector<first_member> parse_members(std::string text) {
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_RAW_NODE_HPP
 #define QUORATE_RAW_NODE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstdint>
 #include <optional>
@@ -16,9 +19,6 @@
 #include <string>
 #include <utility>
 #include <variant>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::raw {
 
@@ -399,6 +399,7 @@ private:
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

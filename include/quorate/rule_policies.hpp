@@ -3,6 +3,9 @@
 #ifndef QUORATE_RULE_POLICIES_HPP
 #define QUORATE_RULE_POLICIES_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <quorate/node/detail/rule_maker.hpp>
 #include <quorate/node/policies.hpp>
 #include <quorate/quorums/majority.hpp>
@@ -26,5 +29,8 @@ struct rule_policies : default_policies {
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVE_HPP
 #define QUORATE_SERVE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <quorate/machines/sessions.hpp>
 #include <quorate/right.hpp>
@@ -69,5 +72,8 @@ int serve(int argc, char** argv, Factory factory, serve_options<M, Choice> optio
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVE_GROUPS_HPP
 #define QUORATE_SERVE_GROUPS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <optional>
 #include <quorate/machines/sessions.hpp>
@@ -69,5 +72,8 @@ int serve_groups(int argc, char** argv, serve_groups_options<M, Choice> options 
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_SHARED_BYTES_HPP
 #define QUORATE_SHARED_BYTES_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <atomic>
 #include <cassert>
 #include <cstddef>
@@ -109,5 +112,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_SNAPSHOT_FILES_HPP
 #define QUORATE_SNAPSHOT_FILES_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <cstdint>
 #include <filesystem>
@@ -16,9 +19,6 @@
 #include <quorate/snapshot_stores/detail/range_writer.hpp>
 #include <quorate/state_machine.hpp>
 #include <string>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -129,6 +129,7 @@ struct folder_state {
 
 }  // namespace quorate::inline v1::machines
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

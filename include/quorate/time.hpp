@@ -3,10 +3,10 @@
 #ifndef QUORATE_TIME_HPP
 #define QUORATE_TIME_HPP
 
-#include <chrono>
-
-// Hides macros of other libraries from this header.
 #include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
+#include <chrono>
 
 namespace quorate::inline v1::clocks {
 
@@ -52,6 +52,7 @@ constexpr instant saturating_add(instant at, duration span) {
 
 }  // namespace quorate::inline v1::clocks
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::machines {
 
 /// Carries the end of one deferred `apply` to whoever runs the machine. Thread-safe.
@@ -124,7 +121,5 @@ private:
 };
 
 }  // namespace quorate::inline v1
-
-#include <quorate/detail/pop.hpp>
 
 #endif

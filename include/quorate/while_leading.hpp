@@ -3,6 +3,9 @@
 #ifndef QUORATE_WHILE_LEADING_HPP
 #define QUORATE_WHILE_LEADING_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/asio/async_result.hpp>
 #include <boost/asio/awaitable.hpp>
 #include <boost/asio/use_awaitable.hpp>
@@ -69,5 +72,8 @@ auto while_leading(Work work) {
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

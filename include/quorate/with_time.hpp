@@ -3,6 +3,9 @@
 #ifndef QUORATE_WITH_TIME_HPP
 #define QUORATE_WITH_TIME_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <quorate/cluster_time.hpp>
 #include <quorate/codecs/detail/contents.hpp>
 #include <quorate/context.hpp>
@@ -67,5 +70,8 @@ inline constexpr bool quorate::machines::is_stamp<quorate::with_time> = true;
 template <>
 inline constexpr quorate::codecs::contents quorate::codecs::contents_of<quorate::with_time>{
     .has_marker = true};
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_WITH_TLS_HPP
 #define QUORATE_WITH_TLS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <memory>
 #include <quorate/service/detail/port/any_tls.hpp>
 #include <quorate/service/detail/port/tls_functions.hpp>
@@ -47,5 +50,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,8 +10,7 @@ or need another library:
   QUORATE_WITH_RAW_NODE raw_node, which needs no macro in a header without the part node
   QUORATE_WITH_ROCKSDB  the log store over RocksDB
   QUORATE_WITH_TLS      the transport over OpenSSL
-  QUORATE_WITH_SERVICE  server, admin_server, client and the JSON mapping; they need Boost.JSON.
-                        Also threaded_node, which needs no macro in a header without the part client
+  QUORATE_WITH_SERVICE  server, admin_server, client and the JSON mapping; they need Boost.JSON
   QUORATE_WITH_SERVE    those and serve, and with QUORATE_WITH_HOST also serve_groups; this compiles
                         Boost.JSON, so only the file with main may define it
 
@@ -26,26 +25,28 @@ import re
 import sys
 
 import parts
+from macros import POP_HEADER, PUSH_HEADER, with_guard
+from parts import PARTS
 from repository import header_texts, headers_matching, reachable
-from structure import BUNDLES
 
 UMBRELLA = "quorate.hpp"
 # With one header, each file compiles the service layer.
-LEFT_OUT = set(headers_matching("service/*src.hpp service/groups/src.hpp "
-                                "service/groups/tls_src.hpp"))
-# These two work where they are included, each time, so their text takes the place of that line.
-IN_PLACE = set(headers_matching("detail/push.hpp detail/pop.hpp"))
+LEFT_OUT = set(headers_matching("service/*src.hpp service/detail/host_ports_src.hpp "
+                                "service/groups/src.hpp service/groups/tls_src.hpp"))
+# The text of these two surrounds each section, instead of each header.
+MACRO_GUARD = {header: re.sub(r"(?m)^(//.*)?\n", "", header_texts()[header])
+               for header in (PUSH_HEADER, POP_HEADER)}
 
 # The macros that enable headers. A header also needs the macros of everything that it includes.
 OPTIONAL = {
     "QUORATE_WITH_SERVE": set(headers_matching("serve.hpp service/detail/process/serve_main.hpp")),
-    "QUORATE_WITH_RAW_NODE": set(parts.headers_of({"raw_kit"})),
+    "QUORATE_WITH_RAW_NODE": parts.own_headers("raw_kit"),
     "QUORATE_WITH_CLIENT_ENGINE": set(headers_matching("client_src.hpp")),
     "QUORATE_WITH_RULES_ENGINE": set(headers_matching("rules_src.hpp")),
 }
-for bundle, (_, enabling_macro, _) in BUNDLES.items():
-    if enabling_macro:
-        OPTIONAL.setdefault(enabling_macro, set()).update(parts.headers_of({bundle}))
+for part_name, part in PARTS.items():
+    if part.macro:
+        OPTIONAL.setdefault(part.macro, set()).update(parts.own_headers(part_name))
 # Each macro on the left is defined if one on the right is.
 IMPLIED = {
     "QUORATE_WITH_HOST": ["QUORATE_WITH_HOST_ENGINE"],
@@ -56,12 +57,11 @@ IMPLIED = {
 PREFIXES = {
     "QUORATE_WITH_ROCKSDB": ("rocksdb/",),
     "QUORATE_WITH_TLS": ("openssl/", "boost/asio/ssl"),
-    "QUORATE_WITH_SERVICE": tuple(headers_matching("service/")),
 }
 MACROS = sorted(OPTIONAL | PREFIXES)
 # A header for some systems only. All that it includes stays in it.
-SYSTEMS = {"#ifdef _WIN32": headers_matching("log_stores/windows_*"),
-           "#ifndef _WIN32": headers_matching("log_stores/posix_*")}
+SYSTEMS = {"#ifdef _WIN32": headers_matching("log_stores/**/windows_*"),
+           "#ifndef _WIN32": headers_matching("log_stores/**/posix_*")}
 HEAD = re.compile(r"((?://.*\n)+)#ifndef (\w+)\n#define \2\n")
 BRANCH = re.compile(r"^#if.*\n(?s:.*?)^#endif\n", re.M)
 LINE = re.compile(r"^#include <([^>]+)>(?: +//.*)?\n", re.M)
@@ -91,23 +91,20 @@ class Header:
         if not head or not text.endswith("\n#endif\n"):
             sys.exit(f"amalgamate: {name} does not begin with a licence and a guard")
         self.license = head[1]
-        text = text[head.end():-len("#endif\n")]
+        text = with_guard(text, False)[head.end():-len("#endif\n")]
         self.calls = LINE.findall(ELSEWHERE.sub("", text))  # what it needs to declare nodes
         system = next((line for line, names in SYSTEMS.items() if name in names), None)
         branches = [range(*branch.span()) for branch in BRANCH.finditer(text)]
 
         def stays(line: re.Match[str]) -> bool:
             if line[1].startswith("quorate/"):
-                return line[1] in IN_PLACE
+                return False
             # The first header looks at the version of Boost before anything else is read.
             return bool(name == UMBRELLA or system or any(line.start() in b for b in branches))
 
         self.includes = [line[1] for line in LINE.finditer(text) if not stays(line)]
         text = LINE.sub(lambda line: line[0] if stays(line) else "", text)
         text = EMPTY.sub("", text).strip("\n") + "\n"
-        for other in IN_PLACE:
-            directives = re.sub(r"(?m)^(//.*)?\n", "", header_texts()[other])
-            text = text.replace(f"#include <{other}>\n", directives)
         if system:
             text = f"{system}\n{text}#endif\n"
         self.text = WRAPPERS.get(name, "{}").format(text)
@@ -140,7 +137,6 @@ def group_by_macros(headers: dict[str, Header], absent: set[str]) -> dict[str, l
     groups: dict[str, list[str]] = {}
     for name in in_order(headers):
         inherited = (needed.get(other) or own_macros(other) for other in headers[name].includes)
-        # threaded_node uses a file of service/, but needs no macro if the service is left out.
         needed[name] = own_macros(name).union(*inherited) - absent
         groups.setdefault(" ".join(sorted(needed[name])), []).append(name)
     return groups
@@ -151,8 +147,8 @@ def section(names: list[str], headers: dict[str, Header], known: set[str]) -> st
     outside = {other for name in names for other in headers[name].includes} - set(headers) - known
     known |= outside
     lines = "".join(f"#include <{other}>\n" for other in sorted(outside))
-    return lines + "".join(
-        f"\n// --- {name}\n\n{headers[name].text}" for name in names if name != UMBRELLA)
+    code = "".join(f"\n// --- {name}\n\n{headers[name].text}" for name in names if name != UMBRELLA)
+    return f"{lines}{MACRO_GUARD[PUSH_HEADER]}{code}{MACRO_GUARD[POP_HEADER]}"
 
 
 def any_defined(macros: list[str]) -> str:
@@ -173,13 +169,14 @@ def node_sections(names: list[str], headers: dict[str, Header], known: set[str])
 
 
 def amalgamate(chosen: set[str]) -> str:
-    headers = {name: Header(name) for name in set(parts.headers_of(chosen)) - LEFT_OUT - IN_PLACE}
+    headers = {name: Header(name)
+               for name in parts.headers_of(chosen) - LEFT_OUT - MACRO_GUARD.keys()}
     absent = {macro for macro, names in OPTIONAL.items() if headers.keys().isdisjoint(names)}
     refusals = "".join(
         f'#ifdef {macro}\n#error "{macro} needs a part that amalgamate.py --only left out; '
         f'this header has: {", ".join(sorted(chosen))}"\n#endif\n' for macro in sorted(absent))
     has_node = "node" in chosen
-    groups = group_by_macros(headers, absent if has_node else absent | {BUNDLES["raw_node"].macro})
+    groups = group_by_macros(headers, absent if has_node else absent | {PARTS["raw_node"].macro})
     always: set[str] = set()
     body = (node_sections if has_node else section)(groups.pop(""), headers, always)
     implied = "".join(f"#if {any_defined(others)}\n#undef {macro}\n#define {macro}\n#endif\n"
@@ -200,11 +197,11 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--only", type=parts.parse_names, action="extend", metavar="PART,...",
-                        help=f"only these parts and the parts they need: {', '.join(BUNDLES)}")
+                        help=f"only these parts and the parts they need: {', '.join(PARTS)}")
     parser.add_argument("file", type=pathlib.Path, help="the header to write")
     options = parser.parse_args()
     try:
-        options.file.write_text(amalgamate(parts.with_needs(options.only or list(BUNDLES))))
+        options.file.write_text(amalgamate(parts.with_needs(options.only or list(PARTS))))
     except OSError as error:
         parser.error(str(error))
     return 0

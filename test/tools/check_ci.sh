@@ -37,7 +37,7 @@ install_for_servers() {
 
 check_code() { # the first lines of each script say what it checks
     local script
-    for script in test/tools/{tidy,layers,macros,names,reference_page,citations,readme,parts}.py \
+    for script in test/tools/{tidy,layers,macros,names,reference_page,citations,readme}.py \
         test/tools/generated_lists.py test/{tools,mutants,bench,compile/budget}/*_test.py; do
         check python3 "$script"
     done

@@ -1,19 +1,21 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Tests that the checks enforce the table of structure.py, and what the reference shows. The faults
+"""Tests that the checks enforce structure.py and parts.py, and what the reference shows. The faults
 exist only in memory."""
 import unittest
 from unittest import mock
 
 import citations
 import layers
+import macros
 import names
 import parts
 import readme
 import reference_page
 import repository
 import structure
+import supported
 import tidy
 from reference_page import api, reference
 
@@ -25,7 +27,7 @@ def banned_in(path: str, code: str) -> bool:
 
 class Rules(unittest.TestCase):
     def test_bans_apply_by_default(self) -> None:
-        for path in "cataloging/detail/shell.hpp", "piloting/detail/shell.hpp", "machines/detail/time/access.hpp", "new/a.hpp":
+        for path in "cataloging/detail/shell.hpp", "piloting/detail/shell.hpp", "new/a.hpp":
             for code in "sleep_for", "std::thread", "steady_timer", "virtual", "_clock::now(":
                 self.assertTrue(banned_in(path, code), f"{code} in {path}")
 
@@ -35,14 +37,11 @@ class Rules(unittest.TestCase):
         self.assertTrue(banned_in("testing/codec_suite.hpp", "sleep_for"))
 
     def test_refused_includes(self) -> None:
-        for header, target in [("node.hpp", "quorate/host.hpp"),
-                               ("driver/detail/calls/engine.hpp", "quorate/driver/engine.hpp"),
-                               ("core/detail/raft.hpp", "quorate/log_store.hpp"),
+        for header, target in [("driver/engine.hpp", "quorate/host.hpp"),
+                               ("backups/take.hpp", "quorate/backups/take_all.hpp"),
+                               ("core/detail/raft.hpp", "quorate/node.hpp"),
                                ("detail/ring.hpp", "quorate/core/detail/raft.hpp"),
                                ("raw_node.hpp", "quorate/driver/engine.hpp"),
-                               ("node.hpp", "quorate/raw_node.hpp"),
-                               ("client.hpp", "quorate/server.hpp"),
-                               ("server.hpp", "quorate/host.hpp"),
                                ("log_stores/files.hpp", "unistd.h"),
                                ("log_stores/wal.hpp", "rocksdb/db.h"),
                                ("transports/tcp.hpp", "openssl/ssl.h")]:
@@ -95,40 +94,39 @@ class Rules(unittest.TestCase):
 
 
 class Faults(unittest.TestCase):
-    def setUp(self) -> None:
-        structure.header_layers.cache_clear()
-        self.addCleanup(structure.header_layers.cache_clear)
-
-    def assert_table_refused(self, message: str) -> None:
-        self.assertRaisesRegex(SystemExit, message, structure.header_layers)
-
-    def test_header_without_a_part(self) -> None:
-        for header in "quorate/new.hpp", "quorate/new/a.hpp":
-            with mock.patch.dict(repository.header_texts(), {header: ""}):
-                self.assert_table_refused(f"no part has {header}")
-
-    def test_header_in_two_layers(self) -> None:
-        with mock.patch.dict(structure.LAYERS, new=structure.Layer("core/")):
-            self.assert_table_refused("both core and new")
+    def test_folder_without_a_layer(self) -> None:
+        self.assertRaisesRegex(SystemExit, "the folder", structure.layer_of, "quorate/new/a.hpp")
 
     def test_path_that_matches_nothing(self) -> None:
-        with mock.patch.dict(structure.LAYERS, new=structure.Layer("gone/")):
-            self.assert_table_refused("no header matches gone/")
-        self.assertRaisesRegex(SystemExit, "matches sim/", structure.select, "raft", "core/ sim/")
+        self.assertRaisesRegex(SystemExit, "matches gone/", repository.headers_matching, "gone/")
         self.assertRaisesRegex(SystemExit, "no file", repository.files_matching, "*.hpp")
 
-    def test_need_of_a_later_part(self) -> None:
-        with mock.patch.dict(structure.PARTS["raft"].layers, core=structure.Layer("core/", "sim")):
-            self.assert_table_refused("core needs sim")
+    def test_include_of_a_part_that_is_not_needed(self) -> None:
+        texts = repository.header_texts()
+        for header, target in [("node.hpp", "raw_node.hpp"), ("client.hpp", "server.hpp"),
+                               ("server.hpp", "host.hpp")]:
+            text = f"{texts[f'quorate/{header}']}#include <quorate/{target}>\n"
+            with mock.patch.dict(texts, {f"quorate/{header}": text}):
+                self.assertIn(f"quorate/{target}: the part", "".join(layers.check_parts()))
 
-    def test_header_that_no_program_includes(self) -> None:
+    def test_header_that_nothing_includes(self) -> None:
+        with mock.patch.dict(repository.header_texts(), {"quorate/core/detail/new.hpp": ""}):
+            self.assertIn("new.hpp: no program", "".join(layers.check_compiled()))
+            self.assertIn("new.hpp: no public header", "".join(layers.check_parts()))
+
+    def test_public_header_that_is_not_listed(self) -> None:
+        listed = supported.read()
         with mock.patch.dict(repository.header_texts(), {"quorate/core/new.hpp": ""}):
-            self.assertIn("core/new.hpp: no program", "".join(layers.check_compiled()))
+            self.assertIn("core/new.hpp", "".join(names.check_paths(listed)))
 
-    def test_name_in_another_namespace(self) -> None:
-        header = {"quorate/core/new.hpp": "namespace quorate::sim {\nstruct a {};\n}\n"}
-        with mock.patch.dict(repository.header_texts(), header):
-            self.assertIn("quorate::sim::a", "".join(names.check_namespaces()))
+    def test_a_public_header_guards_the_internal_ones_that_it_includes(self) -> None:
+        public = "#define QUORATE_A_HPP\n\n#include <quorate/detail/b.hpp>\n\n#endif\n"
+        for code, is_guarded in ("int slots;\n", True), ("int seats;\n", False):
+            added = {"quorate/a.hpp": public, "quorate/detail/b.hpp": code}
+            with mock.patch.dict(repository.header_texts(), added):
+                wanted = macros.wanted_texts()
+            self.assertEqual(macros.PUSH in wanted["quorate/a.hpp"], is_guarded)
+            self.assertEqual(wanted["quorate/detail/b.hpp"], code)
 
 
 class Reference(unittest.TestCase):

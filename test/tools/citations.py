@@ -61,9 +61,9 @@ def check_rules(rules: list[str], files: Files) -> Iterator[str]:
             yield f"{place}: write (rule: its-name), one rule, on one line"
     cited = find_all(r"\(rule: ([\w-]+)", files)
     yield from check_entries(RULES, rules, cited + find_all(r"rules\.md#([\w-]+)", files))
-    for folder in ("include/", "test/"):
-        here = {name for place, name in cited if place.startswith(folder)}
-        yield from (f"{RULES}: nothing in {folder} cites {name}" for name in rules
+    for folders in (("include/", "example/"), ("test/",)):
+        here = {name for place, name in cited if place.startswith(folders)}
+        yield from (f"{RULES}: nothing in {folders[0]} cites {name}" for name in rules
                     if name not in here)
     for place, _ in find_all(r"\b(DESIGN)\b", files):
         yield f"{place}: cite a rule of {RULES}, not DESIGN"

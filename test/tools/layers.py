@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Fails if a header includes what the table in structure.py does not allow, if no program includes
-a header, or if two classes of driver/ refer to each other.
+"""Fails if a header includes what structure.py or parts.py does not allow, if no program includes a
+header, or if two classes of driver/ refer to each other.
 
 It reads the #include lines of include/quorate, and then asks g++ which files the headers in
 UNREACHABLE include indirectly."""
@@ -14,12 +14,13 @@ import subprocess
 import sys
 from collections.abc import Iterable, Iterator
 
+import parts
 from repository import (INCLUDE, ROOT, blocks, code_of, files_matching, find, header_texts,
                         headers_matching, reachable, report, source_files)
-from structure import LAYERS, TABLE, Ban, exempt_from, header_layers
+from structure import TABLE, Ban, exempt_from, layer_of
 
-HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/detail/journal.hpp", "quorate/core/",
-               "log_stores/wal.hpp", "transports/tcp.hpp")
+HOST_ENGINE = ("/host_engine.hpp", "hosting/links.hpp", "hosting/detail/journal.hpp",
+               "quorate/core/", "log_stores/wal.hpp", "transports/tcp.hpp")
 HOST_ROUTES = ("service/detail/groups/", "observers/host_metrics.hpp")
 NOT_FOR_CLIENTS = ("quorate/node.hpp", "/engine.hpp", "core/detail/raft.hpp", "quorate/log_stores/",
                    "service/detail/http/", "boost/beast", "boost/json", "openssl/")
@@ -36,8 +37,9 @@ UNREACHABLE = [
     ("quorate.hpp", ("COMPILATION",),
      ("quorate/core/", "quorate/driver/engine.hpp", "log_stores/wal.hpp", "boost/container/"),
      "the engine is compiled elsewhere"),
-    ("quorate.hpp", ("COMPILATION",), ("quorate/service/", "boost/beast", "boost/json"),
-     "only the service layer may"),
+    ("quorate.hpp autopilot.hpp threaded_node.hpp backups/take.hpp backups/restore.hpp", (),
+     ("quorate/hosting/", "quorate/cataloging/", "quorate/service/", "quorate/testing/",
+      "quorate/sim/", "boost/beast", "boost/json"), "a node builds without these"),
     ("host.hpp hosting/lost_groups.hpp backups/restore_host.hpp backups/salvage_group.hpp",
      ("COMPILATION", "HOST"), HOST_ENGINE, "the host is compiled elsewhere"),
     ("serve_groups.hpp", ("COMPILATION", "HOST", "CATALOG", "SERVICE", "SERVE_GROUPS"),
@@ -89,9 +91,8 @@ def problem_of_include(header: str, target: str) -> str:
     if target.startswith("quorate/"):
         if target not in header_texts():
             return f"there is no {target}"
-        layer, other = header_layers()[header], header_layers()[target]
-        if other != layer and other not in LAYERS[layer].needs.split():
-            return f"{layer} may not include {other} ({target}); see {TABLE}"
+        if layer_of(target) > layer_of(header):
+            return f"this header may not include {target}, which comes later in {TABLE}"
     elif ban := next((ban for start, ban in BANNED.items() if re.match(start, target)), None):
         if header not in exempt_from(ban):
             return f"this header may not use {ban.value} (<{target}>); see {TABLE}"
@@ -111,10 +112,24 @@ def check_cycles(edges: Iterable[tuple[str, str]]) -> Iterator[str]:
 
 
 def check_includes() -> Iterator[str]:
+    if cycles := list(check_cycles((header, target) for _, header, target in includes())):
+        sys.exit(cycles[0])  # the layers of root headers are undefined then
     for place, header, target in includes():
         if problem := problem_of_include(header, target):
             yield f"{place}: {problem}"
-    yield from check_cycles((header, target) for _, header, target in includes())
+
+
+def check_parts() -> Iterator[str]:
+    """Each header is in a part, and the copy of a part has nothing of one that it does not need."""
+    for header in sorted(header_texts().keys() - parts.headers_of(set(parts.PARTS))):
+        yield f"include/{header}: no public header includes it: move it to its program"
+    for name in parts.PARTS:
+        needed = parts.with_needs([name])
+        others = {header for other in parts.PARTS.keys() - needed if parts.PARTS[other].macro
+                  for header in parts.own_headers(other)}
+        others |= {header for header, other in parts.entry_headers().items() if other not in needed}
+        for header in sorted(parts.headers_of({name}) & others):
+            yield f"include/{header}: the part {name} may not include it; see test/tools/parts.py"
 
 
 def included_files(name: str) -> Iterator[str]:
@@ -201,9 +216,6 @@ def check_unreachable() -> Iterator[str]:
         if run.returncode != 0:
             yield f"{' '.join([paths, *macros])}: {INCLUDED_FILE.sub('', run.stderr).strip()}"
         tree = "".join(INCLUDED_FILE.findall(run.stderr)).replace(f"{ROOT}/", "")
-        for header, layer in header_layers().items():
-            if layer == "values":  # every layer may include these, whatever their folder
-                tree = tree.replace(header, header.removeprefix("quorate/"))
         for branch in re.split(r"(?m)^\. ", tree)[1:]:
             where = " ".join([branch.splitlines()[0], *macros])
             yield from (f"{where}: includes {word.strip()}, perhaps through another header: {why}"
@@ -211,8 +223,8 @@ def check_unreachable() -> Iterator[str]:
 
 
 def main() -> int:
-    return report("layers", [*check_includes(), *check_port(), *check_cycles(driver_references()),
-                             *check_compiled(), *check_unreachable()])
+    return report("layers", [*check_includes(), *check_parts(), *check_port(), *check_compiled(),
+                             *check_cycles(driver_references()), *check_unreachable()])
 
 
 if __name__ == "__main__":

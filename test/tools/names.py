@@ -1,27 +1,24 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Checks public_names.txt, the list of supported headers and names: what a user may name is a
-decision. Fails on
+"""Checks public_names.txt, because what a user may name is a decision. Fails on
 
- - a listed header that does not exist, and a listed name that its header does not provide;
+ - a public header that is not listed, and a listed one below detail/;
+ - a listed name that its header does not provide;
  - a name of namespace quorate itself that is not listed under its header;
- - any other name outside the namespace of its folder, or the one that structure.py gives it;
- - a header that the README or a page of doc/ includes, or that structure.py calls supported,
-   and that is not listed."""
+ - an internal header that the README or a page of doc/ includes."""
 import functools
 import re
 import sys
 from collections.abc import Iterator
 
 import supported
-from repository import blocks, code_of, find, header_texts, headers_matching, pages, report
-from structure import PARTS, TABLE, header_namespaces, select
+from repository import (blocks, code_of, find, header_texts, headers_matching, is_public, pages,
+                        report)
 from supported import LIST
 
 # Their names are listed where they are defined.
-FORWARD_DECLARATIONS = [*headers_matching("fwd.hpp"), *headers_matching("quorums/detail/is_shipped.hpp")]
-[DECLARES_HOSTS] = headers_matching("service/detail/groups/routes/make_host_handle.hpp")
+FORWARD_DECLARATIONS = headers_matching("fwd.hpp quorums/detail/is_shipped.hpp")
 # A header as a program includes it, also in prose. A path from the root of the repository, such as
 # a link to the source, tells nobody to include the file.
 INCLUDE_PATH = r"(?<![\w/])quorate/(?!example/)[\w/]+\.hpp"
@@ -95,13 +92,10 @@ def check_public_are_listed(listed: dict[str, supported.Header]) -> Iterator[str
                    "or else move it to the namespace of its folder")
 
 
-def check_namespaces() -> Iterator[str]:
-    namespaces = header_namespaces()
+def check_paths(listed: dict[str, supported.Header]) -> Iterator[str]:
     for header in header_texts():
-        for name in declared_in(header):
-            if not (PUBLIC.fullmatch(name) or name.startswith(f"quorate::{namespaces[header]}::")
-                    or header == DECLARES_HOSTS):
-                yield f"{header}: {name} is in the namespace of another folder"
+        if is_public(header) != (header in listed):
+            yield f"{header}: {LIST.name} lists exactly the headers outside detail/"
 
 
 def check_pages(listed: dict[str, supported.Header]) -> Iterator[str]:
@@ -110,20 +104,13 @@ def check_pages(listed: dict[str, supported.Header]) -> Iterator[str]:
             continue
         for place, path in find(INCLUDE_PATH, page, text):
             if path[0] not in listed:
-                yield (f"{place}: {path[0]} is not in {LIST.name}: show a supported header, or "
-                       "list this one")
-
-
-def check_parts(listed: dict[str, supported.Header]) -> Iterator[str]:
-    for name, part in PARTS.items():
-        yield from (f"{TABLE}: {header} is not in {LIST.name}"
-                    for header in select(name, part.supported) if header not in listed)
+                yield f"{place}: {path[0]} is no public header"
 
 
 def main() -> int:
     listed = supported.read()
-    problems = [*check_provided(listed), *check_public_are_listed(listed), *check_namespaces(),
-                *check_pages(listed), *check_parts(listed)]
+    problems = [*check_paths(listed), *check_provided(listed), *check_public_are_listed(listed),
+                *check_pages(listed)]
     count = len({name for header in listed.values() for name in header.names})
     return report("names", problems, f"{count} supported ones in {len(listed)} headers")
 

@@ -1,10 +1,10 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Writes doc/reference.md, the pages of doc/reference/ and include/quorate/README.md from the
-headers and public_names.txt. The site's form of the first also describes each name. Without
---write, it fails if a page is outdated. It always fails if a description is missing, if a page of
-doc/reference/ has a private idiom, or if doc/site/wording.txt does not fit the comments."""
+"""Writes doc/reference.md and the pages of doc/reference/ from the headers and public_names.txt.
+The site's form of the first also describes each name. Without --write, it fails if a page is
+outdated. It always fails if a description is missing, if a page of doc/reference/ has a private
+idiom, or if doc/site/wording.txt does not fit the comments."""
 import argparse
 import itertools
 import pathlib
@@ -14,8 +14,6 @@ import sys
 import textwrap
 from collections.abc import Callable, Iterator
 
-import include_readme
-import parts
 import supported
 from repository import REFERENCE, ROOT, report
 from tidy import LINE_COLUMNS_MAX
@@ -146,15 +144,14 @@ def full_page() -> str:
 
 
 def files() -> dict[pathlib.Path, str]:
-    return {PAGE: page(), include_readme.PAGE: include_readme.text(),
-            **{REFERENCE / name: text for name, text in reference.pages(True).items()}}
+    classes = {REFERENCE / name: text for name, text in reference.pages(True).items()}
+    return {PAGE: page()} | classes
 
 
 def outdated(texts: dict[pathlib.Path, str]) -> Iterator[pathlib.Path]:
-    """The files that differ, are missing or are left over. Counts of lines may be a little off."""
+    """The files that differ, are missing or are left over."""
     for path, text in texts.items():
-        is_current = parts.is_current if path == include_readme.PAGE else str.__eq__
-        if not path.exists() or not is_current(path.read_text(), text):
+        if not path.exists() or path.read_text() != text:
             yield path
     yield from sorted(set(REFERENCE.glob("*.md")) - set(texts))
 

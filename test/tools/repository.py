@@ -25,6 +25,20 @@ def header_texts() -> dict[str, str]:
             for path in sorted(INCLUDE.rglob("*.hpp"))}
 
 
+def is_public(header: str) -> bool:
+    return "detail/" not in header
+
+
+def direct_includes(header: str) -> list[str]:
+    """The headers of the library that one of them includes, under any condition."""
+    return includes_in(header_texts()[header])
+
+
+@functools.cache
+def includes_in(text: str) -> list[str]:
+    return re.findall(r"\n#include <(quorate/[^>]+)>", text)
+
+
 def pages() -> dict[str, str]:
     """The text of each page of the manual, by path from the root. The generated pages of
     doc/reference/ are not among them."""
@@ -36,8 +50,7 @@ def pages() -> dict[str, str]:
 
 @functools.cache
 def source_files() -> dict[str, pathlib.Path]:
-    """The files of the root and of the source folders, by their paths from the root. Links to
-    folders are not followed, so each file appears once."""
+    """The files of the root and of the source folders, by their paths from the root."""
     names = [path.name for path in ROOT.iterdir() if path.is_file()]
     for top in "include", "test", "example", "doc", ".ci":
         if not (ROOT / top).is_dir():

@@ -1,12 +1,11 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Reads public_names.txt, the list of supported headers and names. Its head describes its form."""
+"""Reads public_names.txt, the list of supported names. Its head describes its form."""
 import dataclasses
-import functools
 import re
 import sys
 
-from repository import ROOT, find, header_texts, reachable
+from repository import ROOT, direct_includes, find, header_texts, reachable
 
 LIST = ROOT / "test/tools/public_names.txt"
 
@@ -62,11 +61,6 @@ def read() -> dict[str, Header]:
             sys.exit(f"{place}: expected a [heading], a header below a heading, or a name below a "
                      "header or a `.member: description` below a name, indented by four spaces")
     return headers
-
-
-@functools.cache
-def direct_includes(path: str) -> list[str]:
-    return re.findall(r"\n#include <(quorate/[^>]+)>", header_texts()[path])
 
 
 def with_includes(path: str) -> list[str]:

@@ -25,6 +25,7 @@ OTHER_FILES = TRACES | files_matching("**/*.md", "**/*.cmake", "**/CMakeLists.tx
 NOT_READ = files_matching("test/fuzz/corpus/", "doc/reference/",
                           "test/released/surface/types.hpp")  # generated
 WITHOUT_LICENSE = files_matching("test/compile/must_not_compile/")
+WITHOUT_GUARD = files_matching("include/quorate/detail/push.hpp", "include/quorate/detail/pop.hpp")
 [TEST_MAIN] = files_matching("test/main.cpp")
 # What a page cannot wrap: a fenced block, a row of a table, a link on a line of its own.
 UNWRAPPABLE = re.compile(r"(?m)^ *(```(.*\n)+? *```.*|\|.*|([-*] )?!?\[[^\]\n]*\]\(\S*\)[.,:]?)$")
@@ -119,6 +120,8 @@ def check_preconditions(name: str, text: str) -> Iterator[str]:
 def check_directives(name: str, text: str) -> Iterator[str]:
     guard = re.sub(r"[^A-Z0-9]", "_", name.removeprefix("include/").upper())
     lines = text.splitlines()
+    if name in WITHOUT_GUARD:
+        return
     if lines[2:4] != [f"#ifndef {guard}", f"#define {guard}"] or lines[-1] != "#endif":
         yield f"{name}:3: the guard is {guard}, follows the license, and ends with a bare #endif"
     defined = set(re.findall(r"\n *#\s*define\s+(\w+)", text)) - {guard}

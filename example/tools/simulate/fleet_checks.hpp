@@ -19,9 +19,6 @@
 #include "fleet.hpp"
 #include "fleet_operator.hpp"
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::sim {
 
 /// What must hold of a fleet once its faults have ended (O22 to O25).
@@ -362,7 +359,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

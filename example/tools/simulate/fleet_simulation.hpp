@@ -20,9 +20,6 @@
 #include "fleet_operator.hpp"
 #include "fleet_plan.hpp"
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::sim {
 
 /// One run of a fleet from a seed. Its groups are created, moved, destroyed and used under faults.
@@ -282,7 +279,5 @@ report run_fleet(replay const& r) {
 }
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

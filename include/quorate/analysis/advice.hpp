@@ -3,6 +3,9 @@
 #ifndef QUORATE_ANALYSIS_ADVICE_HPP
 #define QUORATE_ANALYSIS_ADVICE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
@@ -23,9 +26,6 @@
 #include <utility>
 #include <variant>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// From the system that a cluster runs to a better one, by the steps that its leader would take.
 namespace quorate::inline v1::analysis {
@@ -157,6 +157,7 @@ result<advice> advise(threshold_tree const& now, deployment const& d, demands co
 
 }  // namespace quorate::inline v1::analysis
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_ANALYSIS_ANALYZE_HPP
 #define QUORATE_ANALYSIS_ANALYZE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <bit>
 #include <cstddef>
@@ -19,9 +22,6 @@
 #include <ranges>
 #include <span>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// What a quorum system is worth: how large its quorums are, which failures and partitions it
 /// survives, how available it is and how it spreads load. Every figure is exact. Up to 16 members
@@ -259,6 +259,7 @@ std::optional<double> availability(Q const& q, std::span<double const> down) {
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_ANALYSIS_DEPLOYMENT_HPP
 #define QUORATE_ANALYSIS_DEPLOYMENT_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <bit>
 #include <cstddef>
@@ -21,9 +24,6 @@
 #include <utility>
 #include <variant>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// What a quorum system is chosen for: the nodes, what they can do, how far apart they are, and how
 /// much of the work is reading (doc/choosing.md). All times are milliseconds. Everything here is a
@@ -392,6 +392,7 @@ private:
 
 }  // namespace quorate::inline v1::analysis
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

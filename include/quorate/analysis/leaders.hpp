@@ -3,6 +3,9 @@
 #ifndef QUORATE_ANALYSIS_LEADERS_HPP
 #define QUORATE_ANALYSIS_LEADERS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -11,9 +14,6 @@
 #include <quorate/quorum_system.hpp>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// What a quorum system costs under Raft, by where the leader sits. The leader sends to all nodes
 /// and goes on when the fastest quorum has answered, so there is no strategy to choose, only a
@@ -145,6 +145,7 @@ inline double raft_capacity(deployment const& d, slot_set readers) {
 
 }  // namespace quorate::inline v1::analysis
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

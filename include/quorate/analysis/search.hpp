@@ -3,6 +3,9 @@
 #ifndef QUORATE_ANALYSIS_SEARCH_HPP
 #define QUORATE_ANALYSIS_SEARCH_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -19,9 +22,6 @@
 #include <string>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// The best lawful quorum system for a deployment, among trees of thresholds and weights in which
 /// every node votes. The search tries the usual systems first: thresholds, the zones as a
@@ -247,6 +247,7 @@ result<search_result> best_system(deployment const& d, demands const& asked,
 
 }  // namespace quorate::inline v1::analysis
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_ANALYSIS_STRATEGY_HPP
 #define QUORATE_ANALYSIS_STRATEGY_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -16,9 +19,6 @@
 #include <span>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// A strategy says how often each quorum is picked by a client that asks one quorum and no other
 /// node: an election quorum for a read, a commit quorum for a write. Its figures are what a quorum
@@ -189,6 +189,7 @@ inline slot_set pick(std::span<choice const> choices, std::uint64_t& random) {
 
 }  // namespace quorate::inline v1::analysis
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_ANALYSIS_WRITE_COPIES_HPP
 #define QUORATE_ANALYSIS_WRITE_COPIES_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstddef>
 #include <cstdint>
 #include <quorate/detail/concat.hpp>
@@ -11,9 +14,6 @@
 #include <quorate/quorums/intersection.hpp>
 #include <string>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// Where a committed write is stored if some voters are witnesses (doc/witnesses.md). Only the
 /// other voters, the *data voters*, hold copies.
@@ -95,6 +95,7 @@ inline std::string zones_text(char const* before, write_copies const& c) {
 
 }  // namespace quorate::inline v1::analysis
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

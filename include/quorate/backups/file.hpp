@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_FILE_HPP
 #define QUORATE_BACKUPS_FILE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstdint>
 #include <ctime>
 #include <filesystem>
@@ -110,5 +113,8 @@ failure write(Source& from, std::string const& path, work_progress& progress) {
 }
 
 }  // namespace quorate::inline v1::backups
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

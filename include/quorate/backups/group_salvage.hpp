@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_GROUP_SALVAGE_HPP
 #define QUORATE_BACKUPS_GROUP_SALVAGE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <quorate/backups/detail/log_salvager.hpp>
 #include <quorate/backups/host_backup.hpp>
 #include <quorate/detail/concat.hpp>
@@ -15,9 +18,6 @@
 #include <string>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::backups {
 
@@ -57,6 +57,7 @@ template <class Policies>
 
 }  // namespace quorate::inline v1::backups
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_HOST_BACKUP_HPP
 #define QUORATE_BACKUPS_HOST_BACKUP_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -215,5 +218,8 @@ private:
 };
 
 }  // namespace quorate::inline v1::backups
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_HOST_RESTORER_HPP
 #define QUORATE_BACKUPS_HOST_RESTORER_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -22,9 +25,6 @@
 #include <system_error>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::backups {
 
@@ -217,6 +217,7 @@ template <class Policies>
 
 }  // namespace quorate::inline v1::backups
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

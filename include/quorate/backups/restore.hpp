@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_RESTORE_HPP
 #define QUORATE_BACKUPS_RESTORE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstdint>
 #include <filesystem>
@@ -54,9 +57,6 @@
 #include <type_traits>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// Makes a new cluster of a backup: one node, which others then join. The cluster has a UUID of its
 /// own. So members of the old one that come back are refused by it, as is right: they may have
@@ -632,6 +632,7 @@ std::pair<restored, failure> restore(From&&, node_options<Policies> const&, Othe
 
 }  // namespace quorate::inline v1::backups
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_RESTORE_HOST_HPP
 #define QUORATE_BACKUPS_RESTORE_HOST_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <map>
 #include <quorate/backups/detail/restored.hpp>
@@ -23,9 +26,6 @@
 #ifndef QUORATE_SEPARATE_HOST
 #include <quorate/backups/host_restorer.hpp>
 #endif
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::backups {
 
@@ -139,6 +139,7 @@ std::pair<restored_groups, failure> restore_host(std::string const& backup,
 
 }  // namespace quorate::inline v1::backups
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_SALVAGE_HPP
 #define QUORATE_BACKUPS_SALVAGE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <quorate/backups/detail/log_salvager.hpp>
 #include <quorate/backups/detail/salvaged.hpp>
 #include <quorate/backups/file.hpp>
@@ -70,5 +73,8 @@ std::pair<salvaged, failure> salvage(node_options<Policies> const& options, std:
 }
 
 }  // namespace quorate::inline v1::backups
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

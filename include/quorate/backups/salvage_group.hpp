@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_SALVAGE_GROUP_HPP
 #define QUORATE_BACKUPS_SALVAGE_GROUP_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <quorate/backups/detail/salvaged.hpp>
 #include <quorate/driver/detail/machine/machine.hpp>
 #include <quorate/failure.hpp>
@@ -18,9 +21,6 @@
 #ifndef QUORATE_SEPARATE_HOST
 #include <quorate/backups/group_salvage.hpp>
 #endif
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::backups {
 
@@ -52,6 +52,7 @@ std::pair<salvaged, failure> salvage_group(host_options<Policies> options, group
 
 }  // namespace quorate::inline v1::backups
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_STREAM_HPP
 #define QUORATE_BACKUPS_STREAM_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstddef>
 #include <cstdint>
 #include <ctime>
@@ -136,5 +139,8 @@ failure write(Source& from, log_stores::system_pipe to, work_progress& progress)
 }
 
 }  // namespace quorate::inline v1::backups
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

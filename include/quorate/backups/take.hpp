@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_TAKE_HPP
 #define QUORATE_BACKUPS_TAKE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/asio/compose.hpp>
 #include <quorate/driver/detail/calls/backup_steps.hpp>
 #include <quorate/driver/detail/calls/engine.hpp>
@@ -38,5 +41,8 @@ auto async_take(node<Machine, Policies>& from, Token&& token = Token()) {
 }
 
 }  // namespace quorate::inline v1::backups
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_BACKUPS_TAKE_ALL_HPP
 #define QUORATE_BACKUPS_TAKE_ALL_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/asio/associated_cancellation_slot.hpp>
 #include <boost/asio/cancellation_type.hpp>
 #include <concepts>
@@ -74,5 +77,8 @@ auto async_take_all(host<Machine, Policies>& from, std::string directory, Token&
 }
 
 }  // namespace quorate::inline v1::backups
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_CLOCKS_MANUAL_HPP
 #define QUORATE_CLOCKS_MANUAL_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
@@ -13,9 +16,6 @@
 #include <quorate/clock.hpp>
 #include <quorate/time.hpp>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::clocks {
 
@@ -153,6 +153,7 @@ private:
 
 }  // namespace quorate::inline v1::clocks
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

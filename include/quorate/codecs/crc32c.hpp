@@ -3,6 +3,9 @@
 #ifndef QUORATE_CODECS_CRC32C_HPP
 #define QUORATE_CODECS_CRC32C_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -25,9 +28,6 @@
 #if defined(QUORATE_CRC_TARGET) && defined(_MSC_VER)
 #include <intrin.h>
 #endif
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// CRC-32C (Castagnoli), the checksum of every record and frame. It uses instructions of the
 /// CPU where there are some, and a table elsewhere. Both give the same number.
@@ -202,7 +202,8 @@ inline std::uint32_t crc32c(std::uint32_t crc, bytes_view data) {
 
 }  // namespace quorate::inline v1::codecs
 
+#undef QUORATE_CRC_TARGET
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
-#undef QUORATE_CRC_TARGET
 #endif

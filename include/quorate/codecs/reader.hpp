@@ -3,6 +3,9 @@
 #ifndef QUORATE_CODECS_READER_HPP
 #define QUORATE_CODECS_READER_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -13,9 +16,6 @@
 #include <quorate/types.hpp>
 #include <string_view>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -147,6 +147,7 @@ private:
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

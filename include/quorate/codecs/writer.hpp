@@ -3,6 +3,9 @@
 #ifndef QUORATE_CODECS_WRITER_HPP
 #define QUORATE_CODECS_WRITER_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -16,9 +19,6 @@
 #include <span>
 #include <string_view>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -174,6 +174,7 @@ inline writer discarding_writer() {
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

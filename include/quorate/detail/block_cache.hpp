@@ -8,9 +8,6 @@
 #include <cstddef>
 #include <new>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::codecs {
 
 /// Memory from `operator new`.
@@ -89,7 +86,5 @@ inline constinit block_cache process_block_cache;
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

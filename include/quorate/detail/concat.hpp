@@ -9,9 +9,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::codecs {
 
 /// What `concat` puts together: characters, which it refers to, or a number.
@@ -44,7 +41,5 @@ private:
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

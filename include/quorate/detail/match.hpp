@@ -7,9 +7,6 @@
 #include <type_traits>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::codecs {
 
 /// Calls `f` with what a variant holds. std::visit does it through tables of functions, which the
@@ -22,7 +19,5 @@ constexpr decltype(auto) match(Variant& v, F&& f) {
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -6,9 +6,6 @@
 #include <cassert>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::core {
 
 /// A large part of a node that exists only while it is needed, so that an idle node is small. It is
@@ -63,7 +60,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

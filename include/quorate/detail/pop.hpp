@@ -1,11 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_DETAIL_POP_HPP
-#define QUORATE_DETAIL_POP_HPP
 
 // Restores what push.hpp has hidden.
-#ifdef QUORATE_DETAIL_PUSH_HPP
-#undef QUORATE_DETAIL_PUSH_HPP
 
 #pragma pop_macro("I")
 #pragma pop_macro("Status")
@@ -21,7 +17,4 @@
 #pragma clang diagnostic pop
 #elif defined(_MSC_VER)
 #pragma warning(pop)
-#endif
-#endif
-
 #endif

@@ -1,13 +1,15 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_DETAIL_PUSH_HPP
-#define QUORATE_DETAIL_PUSH_HPP
 
 // Hides the macros of other libraries that have the same names as something in quorate, until
-// pop.hpp restores them: `min` of windows.h, `slots` of Qt, `check` of Apple. Each of the two files
-// removes the include guard of the other, so they can be included in turns. No other header may be
-// included in between. test/tools/macros.py writes the list.
-#undef QUORATE_DETAIL_POP_HPP
+// pop.hpp restores them: `min` of windows.h, `slots` of Qt, `check` of Apple. A public header has
+// its code and its includes between the two, so the pairs nest, and neither file has an include
+// guard. test/tools/macros.py writes the list.
+
+// With this macro, Asio would let windows.h define `min` and `max` after they were hidden.
+#if defined(_WIN32) && defined(BOOST_ASIO_NO_NOMINMAX)
+#include <winsock2.h>
+#endif
 
 #pragma push_macro("I")
 #undef I
@@ -35,6 +37,4 @@
 #elif defined(_MSC_VER)
 #pragma warning(push)
 #pragma warning(disable : 5030)
-#endif
-
 #endif

@@ -10,9 +10,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::codecs {
 
 /// How many bytes the character has that the text begins with; 0 if it is not well-formed UTF-8
@@ -92,7 +89,5 @@ constexpr bool is_invisible_character(std::string_view c) {
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_DRIVER_ENGINE_HPP
 #define QUORATE_DRIVER_ENGINE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/asio/post.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <cassert>
@@ -43,9 +46,6 @@
 #ifdef QUORATE_SEPARATE_COMPILATION
 #include <quorate/node/detail/default_parts.hpp>
 #endif
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::driver {
 
@@ -528,6 +528,7 @@ QUORATE_OF_ENGINE error_code engine<Policies>::query_threw(std::string_view what
 
 }  // namespace quorate::inline v1::driver
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_HOSTING_GROUP_RECOVERY_HPP
 #define QUORATE_HOSTING_GROUP_RECOVERY_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <map>
 #include <quorate/detail/concat.hpp>
@@ -19,9 +22,6 @@
 #include <quorate/types.hpp>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::hosting {
 
@@ -107,6 +107,7 @@ template <class Policies>
 
 }  // namespace quorate::inline v1::hosting
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_HOSTING_HOST_ENGINE_HPP
 #define QUORATE_HOSTING_HOST_ENGINE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstdint>
 #include <functional>
@@ -32,9 +35,6 @@
 #include <tuple>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::hosting {
 
@@ -618,6 +618,7 @@ extern template class host_engine<default_policies>;
 
 }  // namespace quorate::inline v1::hosting
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

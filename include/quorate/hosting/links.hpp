@@ -3,6 +3,9 @@
 #ifndef QUORATE_HOSTING_LINKS_HPP
 #define QUORATE_HOSTING_LINKS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <boost/asio/strand.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
@@ -46,9 +49,6 @@
 #ifdef QUORATE_SEPARATE_HOST
 #include <quorate/node/detail/default_parts.hpp>
 #endif
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::hosting {
 
@@ -776,6 +776,7 @@ private:
 
 }  // namespace quorate::inline v1::hosting
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_HOSTING_LOST_GROUPS_HPP
 #define QUORATE_HOSTING_LOST_GROUPS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <map>
 #include <quorate/driver/detail/recovery/lone_start.hpp>
 #include <quorate/failure.hpp>
@@ -17,9 +20,6 @@
 #ifndef QUORATE_SEPARATE_HOST
 #include <quorate/hosting/group_recovery.hpp>
 #endif
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -113,6 +113,7 @@ std::pair<lost_groups_report, failure> recover_lost_groups(host_options<Policies
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

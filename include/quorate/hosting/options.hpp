@@ -3,6 +3,9 @@
 #ifndef QUORATE_HOSTING_OPTIONS_HPP
 #define QUORATE_HOSTING_OPTIONS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <chrono>
 #include <cstdint>
 #include <map>
@@ -135,5 +138,8 @@ struct host_options {
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_HOSTING_STATUS_HPP
 #define QUORATE_HOSTING_STATUS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
@@ -144,5 +147,8 @@ inline std::string const* outdated_address(node_status const& s) {
 inline bool is_lagging(node_status const& s) { return s.behind || s.snapshots.from; }
 
 }  // namespace quorate::inline v1::hosting
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

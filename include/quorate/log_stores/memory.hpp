@@ -3,6 +3,9 @@
 #ifndef QUORATE_LOG_STORES_MEMORY_HPP
 #define QUORATE_LOG_STORES_MEMORY_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cassert>
 #include <cstdint>
@@ -13,9 +16,6 @@
 #include <quorate/space.hpp>
 #include <string>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::log_stores {
 
@@ -173,6 +173,7 @@ private:
 
 }  // namespace quorate::inline v1::log_stores
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

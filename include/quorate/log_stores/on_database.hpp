@@ -3,6 +3,9 @@
 #ifndef QUORATE_LOG_STORES_ON_DATABASE_HPP
 #define QUORATE_LOG_STORES_ON_DATABASE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cassert>
 #include <cstdint>
@@ -22,9 +25,6 @@
 #include <string_view>
 #include <type_traits>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::log_stores {
 
@@ -367,6 +367,7 @@ private:
 
 }  // namespace quorate::inline v1::log_stores
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_LOG_STORES_POSIX_FILES_HPP
 #define QUORATE_LOG_STORES_POSIX_FILES_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <dirent.h>
 #include <fcntl.h>
 #include <poll.h>
@@ -39,9 +42,6 @@
 #ifdef __linux__
 #include <sys/mman.h>
 #endif
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::log_stores {
 
@@ -548,6 +548,7 @@ inline std::uint64_t posix_files::next_data(file const& f, std::uint64_t offset)
 
 }  // namespace quorate::inline v1::log_stores
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_LOG_STORES_ROCKSDB_HPP
 #define QUORATE_LOG_STORES_ROCKSDB_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <rocksdb/db.h>
 #include <rocksdb/write_batch.h>
 #include <cstdint>
@@ -14,9 +17,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::log_stores {
 
@@ -115,6 +115,7 @@ private:
 
 }  // namespace quorate::inline v1::log_stores
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

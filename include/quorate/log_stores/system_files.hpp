@@ -3,6 +3,9 @@
 #ifndef QUORATE_LOG_STORES_SYSTEM_FILES_HPP
 #define QUORATE_LOG_STORES_SYSTEM_FILES_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #ifdef _WIN32
 #include <quorate/log_stores/detail/windows_files.hpp>
 #else
@@ -19,5 +22,8 @@ using system_files = posix_files;
 #endif
 
 }  // namespace quorate::inline v1::log_stores
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

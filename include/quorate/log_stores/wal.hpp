@@ -3,6 +3,9 @@
 #ifndef QUORATE_LOG_STORES_WAL_HPP
 #define QUORATE_LOG_STORES_WAL_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cassert>
 #include <cstdint>
 #include <optional>
@@ -175,5 +178,8 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

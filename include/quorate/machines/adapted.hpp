@@ -3,6 +3,9 @@
 #ifndef QUORATE_MACHINES_ADAPTED_HPP
 #define QUORATE_MACHINES_ADAPTED_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <boost/throw_exception.hpp>
 #include <concepts>
@@ -30,9 +33,6 @@
 #include <type_traits>
 #include <utility>
 #include <variant>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::machines {
 
@@ -560,6 +560,7 @@ struct renewal<adapted<M>> {
 
 }  // namespace quorate::inline v1::machines
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_MACHINES_SESSION_TABLE_HPP
 #define QUORATE_MACHINES_SESSION_TABLE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -17,9 +20,6 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -374,6 +374,7 @@ private:
 
 }  // namespace quorate::inline v1::machines
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

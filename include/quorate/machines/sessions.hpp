@@ -3,6 +3,9 @@
 #ifndef QUORATE_MACHINES_SESSIONS_HPP
 #define QUORATE_MACHINES_SESSIONS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <array>
 #include <boost/throw_exception.hpp>
@@ -37,9 +40,6 @@
 #include <type_traits>
 #include <utility>
 #include <variant>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// Writes that are executed once, however often they are sent: `sessions<M>` is a state machine
 /// around yours. doc/applications.md shows it; `quorate::session` (node/session.hpp) is the client
@@ -673,6 +673,7 @@ struct renewal<sessions<M>> {
 
 }  // namespace quorate::inline v1::machines
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_MEMBERSHIP_CONFIGURATION_HPP
 #define QUORATE_MEMBERSHIP_CONFIGURATION_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -23,9 +26,6 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::membership {
 
@@ -387,6 +387,7 @@ inline member_number next_number_in(bytes_view bytes) {
 
 }  // namespace quorate::inline v1::membership
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_MEMBERSHIP_PLAN_HPP
 #define QUORATE_MEMBERSHIP_PLAN_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cassert>
 #include <cstdint>
@@ -19,9 +22,6 @@
 #include <utility>
 #include <variant>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// How a membership becomes another one: through which configurations. That is decided on values,
 /// before anything is appended. Each configuration is one entry of the log. From each to the next
@@ -165,6 +165,7 @@ template <term_policy Terms, class Quorum>
 
 }  // namespace quorate::inline v1::membership
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_MEMBERSHIP_SURVIVAL_HPP
 #define QUORATE_MEMBERSHIP_SURVIVAL_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <optional>
@@ -162,5 +165,8 @@ std::string describe(plan<Quorum> const& p, configuration<Quorum> const& now,
 }
 
 }  // namespace quorate::inline v1::membership
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_MEMBERSHIP_WANTED_HPP
 #define QUORATE_MEMBERSHIP_WANTED_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstdint>
 #include <optional>
@@ -20,9 +23,6 @@
 #include <utility>
 #include <variant>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::membership {
 
@@ -139,6 +139,7 @@ std::variant<plan<Quorum>, failure> make_plan(membership_report<Quorum> const& n
 
 }  // namespace quorate::inline v1::membership
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_NODE_BLOCKING_EXECUTOR_HPP
 #define QUORATE_NODE_BLOCKING_EXECUTOR_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/asio/associated_allocator.hpp>
 #include <boost/asio/execution/allocator.hpp>
 #include <boost/asio/execution/blocking.hpp>
@@ -15,9 +18,6 @@
 #include <boost/asio/thread_pool.hpp>
 #include <utility>
 #include <variant>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -72,6 +72,7 @@ private:
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_NODE_LOST_QUORUM_HPP
 #define QUORATE_NODE_LOST_QUORUM_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <optional>
 #include <quorate/driver/detail/disk/store_lane.hpp>
 #include <quorate/driver/detail/recovery/lone_start.hpp>
@@ -117,5 +120,8 @@ std::pair<lost_quorum_report, failure> recover_from_lost_quorum(
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

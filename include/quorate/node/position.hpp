@@ -3,6 +3,9 @@
 #ifndef QUORATE_NODE_POSITION_HPP
 #define QUORATE_NODE_POSITION_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <charconv>
 #include <cstddef>
 #include <cstdint>
@@ -52,5 +55,8 @@ inline std::optional<log_position> parse_position(std::string_view text) {
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

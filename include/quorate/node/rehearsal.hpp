@@ -3,6 +3,9 @@
 #ifndef QUORATE_NODE_REHEARSAL_HPP
 #define QUORATE_NODE_REHEARSAL_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -35,9 +38,6 @@
 #include <string>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// Before an upgrade: the old and the new program apply a copy of a real log, and the first command
 /// that they take otherwise is shown (doc/upgrading.md).
@@ -255,6 +255,7 @@ std::pair<rehearsal, failure> rehearse(node_options<Policies> const& copy,
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_NODE_RETRY_HPP
 #define QUORATE_NODE_RETRY_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <boost/asio/append.hpp>
 #include <boost/asio/basic_waitable_timer.hpp>
@@ -26,9 +29,6 @@
 #include <quorate/time.hpp>
 #include <type_traits>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -314,6 +314,7 @@ auto async_propose_until(Node& node, Command command, retries::time_limit patien
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_NODE_SESSION_WINDOW_HPP
 #define QUORATE_NODE_SESSION_WINDOW_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
@@ -17,9 +20,6 @@
 #include <quorate/node/retry.hpp>
 #include <quorate/time.hpp>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -294,6 +294,7 @@ private:
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

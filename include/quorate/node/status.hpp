@@ -3,6 +3,9 @@
 #ifndef QUORATE_NODE_STATUS_HPP
 #define QUORATE_NODE_STATUS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstdint>
 #include <quorate/certificate_status.hpp>
 #include <quorate/detail/on_demand.hpp>
@@ -160,5 +163,8 @@ struct node_status {
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

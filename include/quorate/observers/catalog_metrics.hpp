@@ -3,6 +3,9 @@
 #ifndef QUORATE_OBSERVERS_CATALOG_METRICS_HPP
 #define QUORATE_OBSERVERS_CATALOG_METRICS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstdint>
 #include <quorate/cataloging/status.hpp>
@@ -109,5 +112,8 @@ inline void put_catalog(exposition& out, catalog_status const& now) {
 }
 
 }  // namespace quorate::inline v1::observers
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

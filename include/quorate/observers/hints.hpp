@@ -3,6 +3,9 @@
 #ifndef QUORATE_OBSERVERS_HINTS_HPP
 #define QUORATE_OBSERVERS_HINTS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstdio>
 #include <quorate/detail/concat.hpp>
 #include <quorate/observer.hpp>
@@ -61,5 +64,8 @@ private:
 };
 
 }  // namespace quorate::inline v1::observers
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_OBSERVERS_HOST_METRICS_HPP
 #define QUORATE_OBSERVERS_HOST_METRICS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstdint>
 #include <quorate/hosting/status.hpp>
 #include <quorate/observers/detail/exposition.hpp>
@@ -84,5 +87,8 @@ inline std::string to_prometheus(metrics::numbers const& n, host_status const& n
 }
 
 }  // namespace quorate::inline v1::observers
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_OBSERVERS_LOG_HPP
 #define QUORATE_OBSERVERS_LOG_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <chrono>
 #include <cstdint>
 #include <quorate/detail/concat.hpp>
@@ -123,5 +126,8 @@ private:
 };
 
 }  // namespace quorate::inline v1::observers
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_OBSERVERS_METRICS_HPP
 #define QUORATE_OBSERVERS_METRICS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <array>
 #include <cstddef>
@@ -373,5 +376,8 @@ inline std::string to_prometheus(metrics::numbers const& n, node_status const& n
 }
 
 }  // namespace quorate::inline v1::observers
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

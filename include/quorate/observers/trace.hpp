@@ -3,6 +3,9 @@
 #ifndef QUORATE_OBSERVERS_TRACE_HPP
 #define QUORATE_OBSERVERS_TRACE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/core/no_exceptions_support.hpp>
 #include <cstdint>
 #include <quorate/codecs/uuid_text.hpp>
@@ -199,5 +202,8 @@ private:
 };
 
 }  // namespace quorate::inline v1::observers
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

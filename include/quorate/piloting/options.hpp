@@ -3,6 +3,9 @@
 #ifndef QUORATE_PILOTING_OPTIONS_HPP
 #define QUORATE_PILOTING_OPTIONS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
@@ -12,9 +15,6 @@
 #include <quorate/time.hpp>
 #include <string>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -66,6 +66,7 @@ inline duration tick_of(autopilot_options const& o) {
 
 }  // namespace quorate::inline v1::piloting
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

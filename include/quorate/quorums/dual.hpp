@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_DUAL_HPP
 #define QUORATE_QUORUMS_DUAL_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <cstddef>
 #include <optional>
@@ -172,5 +175,8 @@ template <class Q, term_policy Terms>
 using completed = typename completion<Q, Terms>::type;
 
 }  // namespace quorate::inline v1::quorums
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,15 +3,15 @@
 #ifndef QUORATE_QUORUMS_FINDING_HPP
 #define QUORATE_QUORUMS_FINDING_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstddef>
 #include <cstdint>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/ground.hpp>
 #include <quorate/types.hpp>
 #include <string>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -63,6 +63,7 @@ private:
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_FLEXIBLE_HPP
 #define QUORATE_QUORUMS_FLEXIBLE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <array>
 #include <concepts>
 #include <cstddef>
@@ -169,5 +172,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_GATE_TREE_HPP
 #define QUORATE_QUORUMS_GATE_TREE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <bit>
 #include <concepts>
 #include <cstddef>
@@ -271,5 +274,8 @@ constexpr std::optional<gate_tree> counting_gate(std::size_t count, std::size_t 
 }
 
 }  // namespace quorate::inline v1::quorums
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_GROUND_HPP
 #define QUORATE_QUORUMS_GROUND_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <array>
 #include <cstddef>
 #include <quorate/quorum_system.hpp>
@@ -98,5 +101,8 @@ private:
 };
 
 }  // namespace quorate::inline v1::quorums
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_HIERARCHICAL_HPP
 #define QUORATE_QUORUMS_HIERARCHICAL_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -203,5 +206,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_INTERSECTION_HPP
 #define QUORATE_QUORUMS_INTERSECTION_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstddef>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/detail/gate_meeting.hpp>
@@ -171,5 +174,8 @@ constexpr finding upward_closed(Q const& q) {
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

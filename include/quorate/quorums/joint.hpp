@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_JOINT_HPP
 #define QUORATE_QUORUMS_JOINT_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -21,9 +24,6 @@
 #include <string_view>
 #include <tuple>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::quorums {
 
@@ -126,6 +126,7 @@ private:
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

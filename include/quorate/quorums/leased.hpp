@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_LEASED_HPP
 #define QUORATE_QUORUMS_LEASED_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <chrono>
 #include <cstdint>
 #include <optional>
@@ -120,5 +123,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_MAJORITY_HPP
 #define QUORATE_QUORUMS_MAJORITY_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <cstddef>
 #include <cstdint>
@@ -93,5 +96,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_OBLIGATIONS_HPP
 #define QUORATE_QUORUMS_OBLIGATIONS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <array>
 #include <cassert>
 #include <cstddef>
@@ -21,9 +24,6 @@
 #include <string>
 #include <string_view>
 #include <type_traits>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// The laws that a quorum system owes, alone under a term policy and in a change to another system.
 /// For each law that is broken, two sets of nodes show it. R is what commits, E what elects. The
@@ -333,6 +333,7 @@ consteval bool check_fixed_quorum() {
 
 }  // namespace quorate::inline v1::quorums
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

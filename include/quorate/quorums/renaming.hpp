@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_RENAMING_HPP
 #define QUORATE_QUORUMS_RENAMING_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <concepts>
 #include <cstddef>
@@ -28,9 +31,6 @@
 #include <span>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -206,6 +206,7 @@ std::optional<Q> renamed(Q const& q, std::span<renaming const> all) {
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

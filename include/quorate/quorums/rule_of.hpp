@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_RULE_OF_HPP
 #define QUORATE_QUORUMS_RULE_OF_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <bit>
 #include <concepts>
 #include <cstddef>
@@ -27,9 +30,6 @@
 #include <string>
 #include <string_view>
 #include <type_traits>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// A quorum rule as one function (doc/quorums.md).
 namespace quorate::inline v1::quorums {
@@ -287,6 +287,7 @@ constexpr threshold_tree rule_of(Members const& members, Commits commits, Elects
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

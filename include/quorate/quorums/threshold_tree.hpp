@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_THRESHOLD_TREE_HPP
 #define QUORATE_QUORUMS_THRESHOLD_TREE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <bit>
 #include <cstddef>
 #include <cstdint>
@@ -235,5 +238,8 @@ constexpr threshold_tree threshold_tree::of(std::string_view text) {
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_TIE_BREAK_HPP
 #define QUORATE_QUORUMS_TIE_BREAK_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <array>
 #include <concepts>
@@ -19,9 +22,6 @@
 #include <quorate/types.hpp>
 #include <span>
 #include <string_view>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -127,6 +127,7 @@ private:
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

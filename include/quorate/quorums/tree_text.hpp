@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_TREE_TEXT_HPP
 #define QUORATE_QUORUMS_TREE_TEXT_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -416,5 +419,8 @@ inline std::string to_text(tree_error const& error, std::string_view text) {
 }
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_QUORUMS_WEIGHTED_HPP
 #define QUORATE_QUORUMS_WEIGHTED_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -200,5 +203,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

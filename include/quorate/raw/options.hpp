@@ -3,6 +3,9 @@
 #ifndef QUORATE_RAW_OPTIONS_HPP
 #define QUORATE_RAW_OPTIONS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstdint>
 #include <quorate/codecs/detail/added_fields.hpp>
 #include <quorate/failure.hpp>
@@ -10,9 +13,6 @@
 #include <quorate/types.hpp>
 #include <string>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1 {
 
@@ -102,6 +102,7 @@ namespace quorate::inline v1::raw {
 
 }  // namespace quorate::inline v1::raw
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

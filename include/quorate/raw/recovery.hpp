@@ -3,6 +3,9 @@
 #ifndef QUORATE_RAW_RECOVERY_HPP
 #define QUORATE_RAW_RECOVERY_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstdint>
 #include <optional>
 #include <quorate/detail/concat.hpp>
@@ -14,9 +17,6 @@
 #include <quorate/raw/detail/record.hpp>
 #include <quorate/raw/options.hpp>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::raw {
 
@@ -206,6 +206,7 @@ private:
 
 }  // namespace quorate::inline v1
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

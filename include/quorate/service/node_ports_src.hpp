@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVICE_NODE_PORTS_SRC_HPP
 #define QUORATE_SERVICE_NODE_PORTS_SRC_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <quorate/service/detail/admin/admin_service.hpp>
 #include <quorate/service/detail/admin/metrics_port.hpp>
 #include <quorate/service/detail/json/mapping.hpp>
@@ -26,5 +29,8 @@ template std::string write_json_schema<void>(json_type const&, json_schema_for);
 template void start_autopilot<void>(piloting::node_link, autopilot_options);
 
 }  // namespace quorate::inline v1::service
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_SIM_CAMPAIGN_HPP
 #define QUORATE_SIM_CAMPAIGN_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -153,5 +156,8 @@ campaign run_seeds(std::uint64_t first, std::uint64_t seeds,
 }
 
 }  // namespace quorate::inline v1::sim
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

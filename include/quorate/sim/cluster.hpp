@@ -3,6 +3,9 @@
 #ifndef QUORATE_SIM_CLUSTER_HPP
 #define QUORATE_SIM_CLUSTER_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cassert>
 #include <chrono>
@@ -43,9 +46,6 @@
 #include <type_traits>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::sim {
 
@@ -591,6 +591,7 @@ using cluster = basic_cluster<>;
 
 }  // namespace quorate::inline v1::sim
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

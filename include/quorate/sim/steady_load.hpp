@@ -3,6 +3,9 @@
 #ifndef QUORATE_SIM_STEADY_LOAD_HPP
 #define QUORATE_SIM_STEADY_LOAD_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -16,9 +19,6 @@
 #include <quorate/types.hpp>
 #include <string>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::sim {
 
@@ -146,6 +146,7 @@ private:
 
 }  // namespace quorate::inline v1::sim
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

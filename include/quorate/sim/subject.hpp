@@ -3,6 +3,9 @@
 #ifndef QUORATE_SIM_SUBJECT_HPP
 #define QUORATE_SIM_SUBJECT_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <optional>
 #include <quorate/log_stores/wal.hpp>
@@ -69,5 +72,8 @@ consteval bool check_subject() {
 }
 
 }  // namespace quorate::inline v1::sim
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

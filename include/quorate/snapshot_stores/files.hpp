@@ -3,6 +3,9 @@
 #ifndef QUORATE_SNAPSHOT_STORES_FILES_HPP
 #define QUORATE_SNAPSHOT_STORES_FILES_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <concepts>
 #include <cstdint>
@@ -26,9 +29,6 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::snapshot_stores {
 
@@ -294,6 +294,7 @@ failure files<Files>::publish(draft const& d, snapshot_id const& id) {
 
 }  // namespace quorate::inline v1::snapshot_stores
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

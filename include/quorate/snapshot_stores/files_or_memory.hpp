@@ -3,6 +3,9 @@
 #ifndef QUORATE_SNAPSHOT_STORES_FILES_OR_MEMORY_HPP
 #define QUORATE_SNAPSHOT_STORES_FILES_OR_MEMORY_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <cstdint>
 #include <quorate/detail/match.hpp>
@@ -155,5 +158,8 @@ private:
 };
 
 }  // namespace quorate::inline v1::snapshot_stores
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_SNAPSHOT_STORES_MEMORY_HPP
 #define QUORATE_SNAPSHOT_STORES_MEMORY_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
 #include <cstdint>
@@ -137,5 +140,8 @@ private:
 static_assert(check_snapshot_store<memory>());
 
 }  // namespace quorate::inline v1::snapshot_stores
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_TESTING_CLOCK_SUITE_HPP
 #define QUORATE_TESTING_CLOCK_SUITE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <array>
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/strand.hpp>
@@ -18,9 +21,6 @@
 #include <thread>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// Checks what every clock must do. The result is a list of findings; an empty list is good. There
 /// is no test framework inside, so any framework can print the list.
@@ -416,6 +416,7 @@ std::vector<std::string> clock_suite(Clock clock, Advance advance = {}) {
 
 }  // namespace quorate::inline v1::testing
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

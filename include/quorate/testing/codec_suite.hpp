@@ -3,6 +3,9 @@
 #ifndef QUORATE_TESTING_CODEC_SUITE_HPP
 #define QUORATE_TESTING_CODEC_SUITE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <array>
 #include <concepts>
@@ -185,5 +188,8 @@ std::vector<std::string> codec_suite(std::vector<T> const& values, codec_scope c
 }
 
 }  // namespace quorate::inline v1::testing
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::testing {
 
 /// A real directory whose power can fail. It copies a file's bytes, or a directory's names, at
@@ -235,7 +232,5 @@ inline int simulated_sync(int descriptor) {
 }
 
 }  // namespace quorate::inline v1::testing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_TESTING_CRASH_DISK_HPP
 #define QUORATE_TESTING_CRASH_DISK_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -16,9 +19,6 @@
 #include <string>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// A disk for crash tests. It can die before or in the middle of any operation, let any operation
 /// fail, and lose any chosen subset of what was not synced. `crash_files` is the file policy over
@@ -280,6 +280,7 @@ static_assert(log_stores::files<crash_files> && log_stores::direct_files<crash_f
 
 }  // namespace quorate::inline v1::testing
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_TESTING_DURABLE_MACHINE_SUITE_HPP
 #define QUORATE_TESTING_DURABLE_MACHINE_SUITE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -357,5 +360,8 @@ std::vector<std::string> durable_machine_suite(Place&& place,
 }
 
 }  // namespace quorate::inline v1::testing
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

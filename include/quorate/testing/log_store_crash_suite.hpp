@@ -3,6 +3,9 @@
 #ifndef QUORATE_TESTING_LOG_STORE_CRASH_SUITE_HPP
 #define QUORATE_TESTING_LOG_STORE_CRASH_SUITE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -329,5 +332,8 @@ std::vector<std::string> log_store_restart_suite(
 }
 
 }  // namespace quorate::inline v1::testing
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_TESTING_LOG_STORE_SUITE_HPP
 #define QUORATE_TESTING_LOG_STORE_SUITE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
@@ -16,9 +19,6 @@
 #include <string>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// Checks what every log store must do. The result is a list of findings; an empty list is good.
 /// There is no test framework inside, so any framework can print the list.
@@ -611,6 +611,7 @@ std::vector<std::string> log_store_suite(Make make) {
 
 }  // namespace quorate::inline v1::testing
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

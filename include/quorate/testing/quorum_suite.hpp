@@ -3,6 +3,9 @@
 #ifndef QUORATE_TESTING_QUORUM_SUITE_HPP
 #define QUORATE_TESTING_QUORUM_SUITE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <array>
 #include <concepts>
@@ -22,9 +25,6 @@
 #include <ranges>
 #include <string>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// Checks what every quorum system must do. The result is a list of findings; an empty list is
 /// good. There is no test framework inside, so any framework can print the list.
@@ -215,6 +215,7 @@ std::vector<std::string> quorum_suite(Q const& q, std::uint64_t seed = 1) {
 
 }  // namespace quorate::inline v1::testing
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_TESTING_RAW_NODE_SUITE_HPP
 #define QUORATE_TESTING_RAW_NODE_SUITE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <chrono>
 #include <concepts>
@@ -21,9 +24,6 @@
 #include <string>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::testing {
 
@@ -339,6 +339,7 @@ std::vector<std::string> raw_node_suite(std::filesystem::path const& directory,
 
 }  // namespace quorate::inline v1::testing
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

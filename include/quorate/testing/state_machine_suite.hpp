@@ -3,6 +3,9 @@
 #ifndef QUORATE_TESTING_STATE_MACHINE_SUITE_HPP
 #define QUORATE_TESTING_STATE_MACHINE_SUITE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <boost/container/vector.hpp>
 #include <concepts>
@@ -26,9 +29,6 @@
 #include <utility>
 #include <variant>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// Checks what every state machine must do. The result is a list of findings; an empty list is
 /// good. There is no test framework inside, so any framework can print the list.
@@ -522,6 +522,7 @@ std::vector<std::string> state_machine_suite(Make make, std::vector<Command> con
 
 }  // namespace quorate::inline v1::testing
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_TESTING_TIMED_MACHINE_HPP
 #define QUORATE_TESTING_TIMED_MACHINE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <boost/throw_exception.hpp>
 #include <quorate/cluster_time.hpp>
@@ -18,9 +21,6 @@
 #include <string>
 #include <type_traits>
 #include <utility>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::testing {
 
@@ -118,6 +118,7 @@ private:
 
 }  // namespace quorate::inline v1::testing
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

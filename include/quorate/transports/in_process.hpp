@@ -3,6 +3,9 @@
 #ifndef QUORATE_TRANSPORTS_IN_PROCESS_HPP
 #define QUORATE_TRANSPORTS_IN_PROCESS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/asio/post.hpp>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <cstddef>
@@ -187,5 +190,8 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

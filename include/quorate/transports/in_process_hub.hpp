@@ -3,6 +3,9 @@
 #ifndef QUORATE_TRANSPORTS_IN_PROCESS_HUB_HPP
 #define QUORATE_TRANSPORTS_IN_PROCESS_HUB_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <atomic>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
@@ -20,9 +23,6 @@
 #include <utility>
 #include <variant>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 namespace quorate::inline v1::transports {
 
@@ -331,6 +331,7 @@ private:
 
 }  // namespace quorate::inline v1::transports
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

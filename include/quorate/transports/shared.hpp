@@ -3,6 +3,9 @@
 #ifndef QUORATE_TRANSPORTS_SHARED_HPP
 #define QUORATE_TRANSPORTS_SHARED_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <cstddef>
 #include <cstdint>
@@ -123,5 +126,8 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_TRANSPORTS_SUPPLIED_HPP
 #define QUORATE_TRANSPORTS_SUPPLIED_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #ifndef _WIN32
 
 #include <quorate/transports/detail/supplied_socket.hpp>
@@ -53,4 +56,7 @@ struct supplied {
 }  // namespace quorate::inline v1::transports
 
 #endif
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
+
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_TRANSPORTS_TLS_HPP
 #define QUORATE_TRANSPORTS_TLS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <quorate/transports/detail/tcp_endpoint.hpp>
 #include <quorate/transports/detail/tcp_listener.hpp>
 #include <quorate/transports/detail/tls_stream.hpp>
@@ -34,5 +37,8 @@ struct tls {
 };
 
 }  // namespace quorate::inline v1::transports
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_TRANSPORTS_TLS_CREDENTIALS_HPP
 #define QUORATE_TRANSPORTS_TLS_CREDENTIALS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <openssl/ssl.h>
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <boost/smart_ptr/intrusive_ref_counter.hpp>
@@ -250,5 +253,8 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_TRANSPORTS_TLS_OPTIONS_HPP
 #define QUORATE_TRANSPORTS_TLS_OPTIONS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <cstdint>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
@@ -46,5 +49,8 @@ inline failure validate(tls_options const& o) {
 }
 
 }  // namespace quorate::inline v1::transports
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

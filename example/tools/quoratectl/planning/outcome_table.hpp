@@ -14,9 +14,6 @@
 #include "plan.hpp"
 #include "survey.hpp"
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service::planning {
 
 /// What became of each group that a command had to work on. A command runs in *rounds*: it surveys
@@ -165,7 +162,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service::planning
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 #include "survey.hpp"
 #include "voters.hpp"
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Decides what is left to do for an operator's request, from what the hosts report. Pure.
 namespace quorate::inline v1::service::planning {
 
@@ -570,7 +567,5 @@ inline host_plan plan_of(host_request const& request, survey const& seen,
 }
 
 }  // namespace quorate::inline v1::service::planning
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -17,9 +17,6 @@
 #include <vector>
 #include "survey.hpp"
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service::planning {
 
 /// Decides from successive surveys whether a server can be stopped. It counts only voters that
@@ -170,7 +167,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service::planning
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -14,9 +14,6 @@
 #include <span>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// How likely a rule can decide while nodes fail independently, each with a probability of its own.
 /// Both ways are exact. For a truth table the sum goes over all sets of nodes. For a tree it goes
 /// over the weights that can come together. That is right only if each member stands in one place;
@@ -59,7 +56,5 @@ inline double availability(gate_tree const& tree, std::span<double const> down,
 }
 
 }  // namespace quorate::inline v1::analysis
-
-#include <quorate/detail/pop.hpp>
 
 #endif

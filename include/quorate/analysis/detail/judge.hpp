@@ -24,9 +24,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Which lawful system a shape stands for, and how good that system is.
 ///
 /// The rule of the shape elects, and its dual commits: every set that meets all election quorums.
@@ -250,7 +247,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::analysis
-
-#include <quorate/detail/pop.hpp>
 
 #endif

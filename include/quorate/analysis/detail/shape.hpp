@@ -13,9 +13,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a search varies: a tree of thresholds in which each node stands once. Nodes that are
 /// interchangeable are of one *kind*, and a leaf names a kind instead of a node. So two trees that
 /// differ by a swap of such nodes, or by the order of parts, have one shape in normal form.
@@ -138,7 +135,5 @@ inline shape gate_around(slot_set nodes, std::vector<slot_set> const& kinds) {
 }
 
 }  // namespace quorate::inline v1::analysis
-
-#include <quorate/detail/pop.hpp>
 
 #endif

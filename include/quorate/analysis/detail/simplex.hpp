@@ -12,9 +12,6 @@
 #include <type_traits>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The one solver of linear programs: the simplex method in two phases, on a dense tableau. It ends
 /// at an optimal vertex and not near one, so rounding is its only error, and it checks each answer
 /// by the dual program. It is made for few constraints and many variables, with numbers near 1.
@@ -273,7 +270,5 @@ inline solution solve(linear_program const& program) {
 }
 
 }  // namespace quorate::inline v1::analysis
-
-#include <quorate/detail/pop.hpp>
 
 #endif

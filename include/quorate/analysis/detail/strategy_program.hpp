@@ -15,9 +15,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The best strategy as a linear program (Whittaker et al., "Read-Write Quorum Systems Made
 /// Practical", 2021). Its variables are the probability of each read quorum, the probability of
 /// each write quorum, and the load of the busiest node at each read fraction.
@@ -210,7 +207,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::analysis
-
-#include <quorate/detail/pop.hpp>
 
 #endif

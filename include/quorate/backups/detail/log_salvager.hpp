@@ -35,9 +35,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::backups {
 
 /// The steps of a salvage, for the open stores of a node or of a host's replica. It only reads
@@ -254,7 +251,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::backups
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,9 +8,6 @@
 #include <quorate/cataloging/options.hpp>
 #include <quorate/hosting/detail/host_calls.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::cataloging {
 
 /// Gives a catalog to a host that is not open yet. Defined in shell.hpp, so that a program can
@@ -20,7 +17,5 @@ template <class Policies>
     std::shared_ptr<hosting::host_engine<Policies>> const& host, catalog_options options);
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

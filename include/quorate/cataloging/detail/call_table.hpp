@@ -12,9 +12,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::cataloging {
 
 /// The requests that callers at this host wait for. It sends each to the catalog's leader until it
@@ -147,7 +144,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -22,9 +22,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::cataloging {
 
 /// The work of a catalog's leader in one term, as a state machine without I/O. It polls the hosts,
@@ -442,7 +439,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -14,9 +14,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Decides how a group is created. Pure.
 namespace quorate::inline v1::cataloging {
 
@@ -192,7 +189,5 @@ inline step seed(group_view const& g, first_entry const& first) {
 }
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,9 +10,6 @@
 #include <quorate/driver/detail/snapshots/copy_cost.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::cataloging {
 
 /// What a host reports of its disk, in bytes. All is zero if it cannot measure the disk.
@@ -48,7 +45,5 @@ inline std::string missing_text(std::uint64_t bytes) {
 }
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

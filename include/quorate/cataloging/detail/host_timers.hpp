@@ -9,9 +9,6 @@
 #include <quorate/cataloging/detail/situation.hpp>
 #include <quorate/piloting/detail/failure_timer.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::cataloging {
 
 /// For how long one host has failed, or has been low or full (rule: half-dead-is-dead). Pure.
@@ -78,7 +75,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

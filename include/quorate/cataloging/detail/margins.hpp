@@ -14,9 +14,6 @@
 #include <tuple>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Collects from the reports the facts that membership/detail/failure_margin.hpp judges. Pure.
 namespace quorate::inline v1::cataloging {
 
@@ -157,7 +154,5 @@ inline bool is_weakened(group_view const& g, seat_rule const& rule, slot_set wor
 }
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

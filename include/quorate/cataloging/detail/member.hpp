@@ -17,9 +17,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::cataloging {
 
 inline constexpr char const* yielded_text =
@@ -346,7 +343,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

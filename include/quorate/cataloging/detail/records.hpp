@@ -22,9 +22,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a catalog stores (doc/formats/catalog.md).
 namespace quorate::inline v1::cataloging {
 
@@ -254,7 +251,5 @@ struct records {
 };
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

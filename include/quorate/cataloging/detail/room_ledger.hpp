@@ -16,9 +16,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::cataloging {
 
 /// Steps with lower ranks go first.
@@ -125,7 +122,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

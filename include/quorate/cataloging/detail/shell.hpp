@@ -27,9 +27,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::cataloging {
 
 /// Runs the parts of a catalog on one host, and carries their messages. It has no timer, but uses
@@ -759,7 +756,5 @@ template <class Policies>
 }
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -19,9 +19,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The input and the result of the decisions about a group.
 namespace quorate::inline v1::cataloging {
 
@@ -280,7 +277,5 @@ struct step {
 };
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

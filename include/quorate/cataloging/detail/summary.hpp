@@ -14,9 +14,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::cataloging {
 
 /// Describes what a catalog's leader sees and does. Refers to its parts. Pure.
@@ -241,7 +238,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::cataloging
-
-#include <quorate/detail/pop.hpp>
 
 #endif

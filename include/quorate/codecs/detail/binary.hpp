@@ -29,9 +29,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The bytes of each kind of type: little-endian, of fixed width, without padding and without names
 /// (doc/commands.md has the table). Reading is total: any bytes give a value or a failed reader.
 namespace quorate::inline v1::codecs {
@@ -359,7 +356,5 @@ void read(reader& in, T& value) {
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

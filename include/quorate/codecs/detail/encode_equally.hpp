@@ -17,9 +17,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Compares values without the `==` of the user's types, to tell whether a `since` field can be
 /// omitted.
 namespace quorate::inline v1::codecs {
@@ -82,7 +79,5 @@ bool encode_equally([[maybe_unused]] T const& a, [[maybe_unused]] T const& b,
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Finds `since` fields with a default member initializer. Older data would decode as `T{}`, and
 /// not as the value that the initializer promises. No compiler shows an initializer, so the struct
 /// is constructed.
@@ -54,7 +51,5 @@ std::string find_initialized_since(type_list<T...> /*types*/) {
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -28,9 +28,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a type looks like on the wire: its kind, its extent and the types it is made of. Nothing
 /// here depends on names or on how a compiler lays a struct out. A new kind of type is one
 /// specialization here, an `if` in `write` and one in `read` (binary.hpp).
@@ -212,7 +209,5 @@ struct shape<T> : std::conditional_t<(field_count<T> <= fields_max),
                                      shape_of<kind::none, 0>> {};
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::codecs {
 
 /// Where a name is, among the parts of its struct, variant or enum.
@@ -57,7 +54,5 @@ inline constexpr std::size_t name_place_bytes = 5;
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <string_view>
 #include <type_traits>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Why a type cannot be encoded, and one sentence that says so. Beside the sentence the compiler's
 /// output shows the innermost struct, the position of the field and its type.
 namespace quorate::inline v1::codecs {
@@ -216,7 +213,5 @@ struct report {
 };
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

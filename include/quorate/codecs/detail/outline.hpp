@@ -17,9 +17,6 @@
 #include <type_traits>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The structure of a type with the names of its parts, as constant data. So the code that records
 /// and compares types (type_rows.hpp) is compiled once for all of them.
 namespace quorate::inline v1::codecs {
@@ -133,7 +130,5 @@ struct outline_of {
 };
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

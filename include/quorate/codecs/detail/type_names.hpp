@@ -15,9 +15,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::codecs {
 
 /// Where the names are in a program's commands and results. Fingerprints have no names, so only
@@ -103,7 +100,5 @@ private:
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -19,9 +19,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Lists the parts of a type, and finds the edits after which stored bytes would get another
 /// meaning (rule: stored-bytes-keep-their-type). Pure.
 namespace quorate::inline v1::codecs {
@@ -149,7 +146,5 @@ inline bool lacks_part(type_rows const& rows, type_row const& part) {
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The structure of a type in words, for messages: "{i32, vector<string>}". It shows what the
 /// fingerprint covers.
 namespace quorate::inline v1::codecs {
@@ -71,7 +68,5 @@ std::string type_text() {
 }
 
 }  // namespace quorate::inline v1::codecs
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -24,9 +24,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Changes of the membership. A plan has steps, and each step is a configuration entry, effective
 /// as soon as it is appended (rule: newest-configuration-decides). A leader appends the next step
 /// only when the step before and an entry of the leader's own term are committed. Otherwise two
@@ -273,7 +270,5 @@ void go_on_with_change(state<Rules>& s, leader& l, effects& out) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What the disk of this node holds, and what a quorum holds.
 namespace quorate::inline v1::core {
 
@@ -109,7 +106,5 @@ void follow_commit(state<Rules>& s, log_index leaders, log_index checked) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

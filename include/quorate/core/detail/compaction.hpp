@@ -18,9 +18,6 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A log is cut at its front when a snapshot stands for the entries there.
 namespace quorate::inline v1::core {
 
@@ -200,7 +197,5 @@ void on_snapshot_sent(state<Rules>& s, leader& l, member_id to, log_id at) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

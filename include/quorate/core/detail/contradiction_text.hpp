@@ -8,9 +8,6 @@
 #include <quorate/types.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// One line for the operator: which leader contradicts this store, at which entry, and what to do
@@ -37,7 +34,5 @@ namespace quorate::inline v1::driver {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,6 @@
 #include <quorate/core/detail/state.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Elections (Raft 5.2, 5.4.1) with pre-vote (thesis 9.6). A voter answers whatever its own
 /// configuration says of itself or of the candidate, since that configuration may be out of date.
 /// If it refused, a candidate that needs its vote could never be elected
@@ -284,7 +281,5 @@ void on(state<Rules>& s, message const& m, messages::vote_reply const& answer, e
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -17,9 +17,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::core {
 
 /// Lets a leader skip `electors::commit_value` while its result cannot have risen, so that a round
@@ -216,7 +213,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Fast failover: a follower with evidence that its leader is dead does not wait for the election
 /// timeout (rule: dead-leader-is-not-awaited). This decides only when a node asks for pre-votes and
 /// which ones it grants. Quorums, votes and leases are unaffected, so wrong evidence costs at most
@@ -191,7 +188,5 @@ bool support_pre_vote(state<Rules>& s, member_id asker, log_id last, effects& ou
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -26,9 +26,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Carries out a `fallback_order`. With sequential terms, election quorums meet each other, also
 /// across a change, so any of them can commit (rule: election-quorums-commit). Its followers notice
 /// only an ordinary election and an ordinary change.
@@ -214,7 +211,5 @@ template <class Rules>
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::core {
 
 /// What a node that was ordered to fall back has found out. Each fact is about the members that
@@ -160,7 +157,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <quorate/core/detail/state.hpp>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The follower's half of log replication (Raft 5.3).
 namespace quorate::inline v1::core {
 
@@ -232,7 +229,5 @@ void on(state<Rules>& s, message const& m, messages::heartbeat const& beat, effe
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,9 +10,6 @@
 #include <quorate/space.hpp>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A leader works without the members whose disks are full, as long as the others form a quorum
 /// (rule: full-disks-are-spared).
 namespace quorate::inline v1::core {
@@ -74,7 +71,5 @@ full_member_outlook outlook_of(state<Rules> const& s, node_id id) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A follower that lacks more than its leader's log holds receives a snapshot, and begins its log
 /// anew behind it.
 namespace quorate::inline v1::core {
@@ -146,7 +143,5 @@ installation install(state<Rules>& s, snapshot_id const& what,
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A follower without readers is *lazy*: it learns the commit index only from the next append or
 /// heartbeat, which halves the messages of a write. Each acknowledgement says whether its sender is
 /// lazy (rule: readers-get-commits-at-once). Only groups that can rest do this.
@@ -74,7 +71,5 @@ bool defers_commit(state<Rules> const& s, leader const& l, peer const& p) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

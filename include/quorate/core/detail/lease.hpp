@@ -13,9 +13,6 @@
 #include <quorate/types.hpp>
 #include <type_traits>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Leases: a leader that reads without asking anybody, after LeaseGuard (Davis et al., SIGMOD
 /// 2026), but without synchronised clocks. The log is the lease:
 ///
@@ -174,7 +171,5 @@ bool breaks_word(state<Rules> const& s, typename Rules::quorum const& next) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

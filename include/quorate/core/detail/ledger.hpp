@@ -14,9 +14,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::core {
 
 /// The promise ledger (rule: promise-after-durable): which writes were asked of the disk, in the
@@ -99,7 +96,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

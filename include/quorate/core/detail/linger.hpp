@@ -11,9 +11,6 @@
 #include <quorate/types.hpp>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The leader of a healthy group that can rest postpones its heartbeats in two cases. A busy group
 /// *lingers*: it stays awake for the next write, and its appends serve as heartbeats. And a request
 /// is not repeated before its answer can have arrived (rule: appends-replace-heartbeats).
@@ -99,7 +96,5 @@ void resume_heartbeats(state<Rules>& s) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <quorate/failure.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Changes of role and term, and what must never survive one.
 namespace quorate::inline v1::core {
 
@@ -130,7 +127,5 @@ void become_leader(state<Rules>& s, effects& out) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

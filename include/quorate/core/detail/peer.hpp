@@ -14,9 +14,6 @@
 #include <quorate/options.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::core {
 
 /// The append requests that were sent to one follower in replicate mode and are not answered yet.
@@ -195,7 +192,5 @@ struct peer {
 };
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

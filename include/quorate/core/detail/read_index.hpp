@@ -12,9 +12,6 @@
 #include <quorate/time.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Linearizable reads without a log entry (ReadIndex, thesis 6.4).
 ///
 /// The index of a read is the larger of the commit index and the leader's own blank entry, taken
@@ -217,7 +214,5 @@ void on(state<Rules>& s, message const& m, messages::read_index_reply const& ans
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -19,9 +19,6 @@
 #include <type_traits>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The leader's half of log replication (Raft 5.3). First the leader probes: it looks for the last
 /// entry that both logs hold. From there on it sends entries without waiting for each answer.
 namespace quorate::inline v1::core {
@@ -354,7 +351,5 @@ void check_quorum(state<Rules>& s, leader& l, effects& out) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -22,9 +22,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Rest: an idle group runs long timers, and relies on its transport to report a silent peer. Rest
 /// never grants a vote, commits an entry or confirms a read, so a fault in it only costs time.
 /// These functions exist only for rules with `rests`.
@@ -366,7 +363,5 @@ void wake_everyone(state<Rules>& s, effects& out) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -7,9 +7,6 @@
 #include <quorate/time.hpp>
 #include <type_traits>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The state of rest, and what the other parts of the core need of it. The logic is in rest.hpp.
 namespace quorate::inline v1::core {
 
@@ -68,7 +65,5 @@ void end_rest(state<Rules>& s) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <quorate/types.hpp>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// After a restart of all nodes, there is no leader to wait for. So a restarted node asks for
 /// pre-votes soon after a peer has answered. That pre-vote passes only if every data voter grants
 /// it, which a leader never does (rule: restart-needs-every-voter).
@@ -53,7 +50,5 @@ void yield_restart_vote(state<Rules>& s, member_id rival, log_id last, effects& 
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What counts as progress of a snapshot transfer (rule: only-real-progress-counts).
 namespace quorate::inline v1::core {
 
@@ -85,7 +82,5 @@ void note_queued_snapshots(state<Rules>& s, F is_queued) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,6 @@
 #include <quorate/types.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A leader whose own disk or machine stands still. Messages flow all the same, so nobody else
 /// notices, and every write waits for ever (Z68).
 namespace quorate::inline v1::core {
@@ -104,7 +101,5 @@ void hand_over_if_replaying(state<Rules>& s, leader& l, effects& out) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -35,9 +35,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::core {
 
 /// Follows a leader, or waits for one.
@@ -511,7 +508,5 @@ void reset_election_timer(state<Rules>& s, duration longer = {}) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

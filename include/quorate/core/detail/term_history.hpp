@@ -10,9 +10,6 @@
 #include <quorate/types.hpp>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Which terms the entries in a snapshot had. A follower compares that with what it has committed,
 /// before the snapshot replaces its log (rule: committed-entries-stay). Pure.
 namespace quorate::inline v1::core {
@@ -58,7 +55,5 @@ inline bool contradicts(term_history const& history, log_id entry) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -14,9 +14,6 @@
 #include <quorate/time.hpp>
 #include <tuple>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Leadership transfer (thesis 3.10). The leader takes no new proposals, waits until the target
 /// holds the whole log, and tells it to campaign. Otherwise new writes could keep the target behind
 /// for ever. If the target has not taken over after an election timeout, the leader goes on;
@@ -197,7 +194,5 @@ void on(state<Rules>& s, message const& m, messages::timeout_now const& t, effec
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,6 @@
 #include <quorate/types.hpp>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// To Raft, a witness is a slow follower that never campaigns, so safety needs no new rule. These
 /// functions only decide how far a leader sends its log to one. The leader *leans* on its witnesses
 /// while the other voters, the *data voters*, cannot commit alone.
@@ -142,7 +139,5 @@ void note_exposure(state<Rules> const& s, leader& l) {
 }
 
 }  // namespace quorate::inline v1::core
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -7,9 +7,6 @@
 #include <quorate/time.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// The node's one timer. Each heartbeat moves the deadline of the election further away; the timer
@@ -46,7 +43,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -18,9 +18,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::hosting {
 
 /// One call to a node's transport receiver (transport.hpp), to be made later.
@@ -328,7 +325,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::hosting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

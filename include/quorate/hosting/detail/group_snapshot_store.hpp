@@ -9,9 +9,6 @@
 #include <quorate/options_of.hpp>
 #include <quorate/snapshot_store.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::hosting {
 
 /// The size of a replica's snapshot chunks: the default, or that of this store if it is smaller.
@@ -30,7 +27,5 @@ using group_snapshot_store =
                             group_chunk_bytes<typename Policies::snapshot_store>()>;
 
 }  // namespace quorate::inline v1::hosting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,9 +10,6 @@
 #include <quorate/types.hpp>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::hosting {
 
 /// When the awake groups of a host want their next timer batches. Asio's queue links the timers
@@ -55,7 +52,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::hosting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,6 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::hosting {
 
 /// Measures the round trip of each link without its queues, from timestamps in the pulses. That
@@ -81,7 +78,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::hosting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

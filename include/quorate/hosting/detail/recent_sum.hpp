@@ -10,9 +10,6 @@
 #include <quorate/time.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::hosting {
 
 /// The sum of the amounts that were added within a span of time, which moves in eighths. Pure.
@@ -44,7 +41,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::hosting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

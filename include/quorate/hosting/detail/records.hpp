@@ -25,9 +25,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The records in the entries of a host's log. doc/formats/host.md describes the format.
 namespace quorate::inline v1::hosting::records {
 
@@ -337,7 +334,5 @@ inline std::pair<node_id, failure> decode_label(bytes_view payload,
 }
 
 }  // namespace quorate::inline v1::hosting::records
-
-#include <quorate/detail/pop.hpp>
 
 #endif

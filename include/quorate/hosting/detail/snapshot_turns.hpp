@@ -19,9 +19,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::hosting {
 
 /// Bounds the snapshots that a host sends at a time, for all its groups together. The chunk
@@ -220,7 +217,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::hosting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <set>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::hosting {
 
 /// What waits for the sweep, first come, first served: groups that have something to hear or to
@@ -70,7 +67,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::hosting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -27,9 +27,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::backups {
 
 /// One call of `async_take_all`. It runs on a strand of its own, and sees the host as any thread
@@ -278,7 +275,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::backups
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,9 +10,6 @@
 #include <quorate/machines/detail/time/rate_limiter.hpp>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::hosting {
 
 /// Decides how many groups may wake, by how many are awake and by how late the host's timer fires.
@@ -96,7 +93,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::hosting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,9 +8,6 @@
 #include <quorate/hosting/detail/recent_sum.hpp>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::hosting {
 
 /// Bounds the pending writes of all groups of a host together (rule: host-bounds-pending-writes).
@@ -89,7 +86,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::hosting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Which rows a change of a log erases and puts. Pure.
 namespace quorate::inline v1::log_stores {
 
@@ -97,7 +94,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

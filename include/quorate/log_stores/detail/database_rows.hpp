@@ -22,9 +22,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The format of a log in an ordered database. Pure.
 ///
 /// An entry has its index as key, big-endian, and its encoding (entry_run.hpp) as value, which has
@@ -195,7 +192,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <span>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::log_stores {
 
 /// The next batch of a segment as a direct write (files.hpp), which no thread waits for.
@@ -211,7 +208,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <sys/stat.h>
 #endif
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::log_stores {
 
 /// What the file system tells about a file without reading it. Making a hard link changes only
@@ -55,7 +52,5 @@ inline std::optional<file_stamp> stamp_of(std::string const& path) {
 }
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

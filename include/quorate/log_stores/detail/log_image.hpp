@@ -15,9 +15,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a store remembers of its log without the payloads.
 namespace quorate::inline v1::log_stores {
 
@@ -158,7 +155,5 @@ struct log_image : log_outline {
 };
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -22,9 +22,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What an opening finds in the segments, and with what it begins its own. If the log is damaged,
 /// that may be a log in repair: it ends before the damage, and the node gets the rest from the
 /// others (rule: lost-log-has-no-vote).
@@ -195,7 +192,5 @@ template <class Files>
 }
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::log_stores {
 
 /// The newest runs of a log, in memory: a consecutive range of indices. A bound in bytes drops the
@@ -164,7 +161,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

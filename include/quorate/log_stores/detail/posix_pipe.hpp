@@ -18,9 +18,6 @@
 #include <system_error>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::log_stores {
 
 /// A descriptor that somebody else has opened and closes, and that need not be able to seek: a
@@ -83,7 +80,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 #include <system_error>
 #endif
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::log_stores {
 
 /// Makes new files and folders of one file system durable together. A sync after each file would
@@ -100,7 +97,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -24,9 +24,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::log_stores {
 
 /// The files of Windows. A path is UTF-8, whatever the code page of the process is, and may have
@@ -567,7 +564,5 @@ inline failure windows_files::size(file const& f, std::uint64_t& out) {
 }
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::log_stores {
 
 /// A handle that somebody else has opened and closes, and that need not be able to seek: a pipe, or
@@ -72,7 +69,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::log_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <span>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::machines {
 
 /// The commands and results of a `deferring_machine`. A batch is reused once its `turn_done` has no
@@ -85,7 +82,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::machines
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -19,9 +19,6 @@
 #include <system_error>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::machines {
 
 /// Notices that the files of a folder have changed (rule: saved-files-do-not-change). All calls
@@ -87,7 +84,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::machines
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <type_traits>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The fingerprints and descriptions of commands that have markers or their own return types.
 ///
 /// A command is described as it is in the release that added it, together with a return type that
@@ -159,7 +156,5 @@ template <class M>
 inline constexpr auto fingerprints_shared_with_0_3 = signatures<M>::fingerprints_shared_with_0_3();
 
 }  // namespace quorate::inline v1::machines
-
-#include <quorate/detail/pop.hpp>
 
 #endif

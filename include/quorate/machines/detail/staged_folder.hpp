@@ -30,9 +30,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The staging directory of a `file_saving_machine`. doc/formats/snapshot.md has the format of a
 /// packed folder. All calls block, and throw if the file system fails.
 namespace quorate::inline v1::machines {
@@ -265,7 +262,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::machines
-
-#include <quorate/detail/pop.hpp>
 
 #endif

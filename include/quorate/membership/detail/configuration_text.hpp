@@ -16,9 +16,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Configurations as text for people.
 namespace quorate::inline v1::membership {
 
@@ -102,7 +99,5 @@ template <class Quorum>
 }
 
 }  // namespace quorate::inline v1::membership
-
-#include <quorate/detail/pop.hpp>
 
 #endif

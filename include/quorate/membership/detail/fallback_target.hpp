@@ -8,9 +8,6 @@
 #include <quorate/membership/configuration.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The membership to which a fallback leads, for the core and for a dry run. Pure.
 namespace quorate::inline v1::membership {
 
@@ -42,7 +39,5 @@ template <class Quorum>
 }
 
 }  // namespace quorate::inline v1::membership
-
-#include <quorate/detail/pop.hpp>
 
 #endif

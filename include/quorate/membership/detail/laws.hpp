@@ -24,9 +24,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The laws that a list of members and a quorum system must keep, or they may not stand in a log.
 namespace quorate::inline v1::membership {
 
@@ -169,7 +166,5 @@ law_report broken_laws(electorate<Quorum> const& i, electorate<Quorum> const& j)
 }
 
 }  // namespace quorate::inline v1::membership
-
-#include <quorate/detail/pop.hpp>
 
 #endif

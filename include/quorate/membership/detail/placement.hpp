@@ -13,9 +13,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::membership {
 
 /// Where a member runs, and whether it may take a voter's place (doc/autopilot.md).
@@ -80,7 +77,5 @@ template <class Ids>
 }
 
 }  // namespace quorate::inline v1::membership
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -24,9 +24,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Checks the values of a quorum type that has code of the program's own. The log stores only such
 /// a value's fields, so another build can make it unsafe, or give it other answers
 /// (rule: rules-keep-their-answers). The library's types compile none of this.
@@ -183,7 +180,5 @@ template <term_policy Terms, class Quorum>
 }
 
 }  // namespace quorate::inline v1::membership
-
-#include <quorate/detail/pop.hpp>
 
 #endif

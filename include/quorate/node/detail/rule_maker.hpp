@@ -24,9 +24,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Makes a `shared_rule` of a program's functions.
 namespace quorate::inline v1::ruling {
 
@@ -136,7 +133,5 @@ struct rule_maker<Quorum, Terms, Commits> {
 };
 
 }  // namespace quorate::inline v1::ruling
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::observers {
 
 /// A text without the ports of numeric addresses: each connection of a caller has another port.
@@ -87,7 +84,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::observers
-
-#include <quorate/detail/pop.hpp>
 
 #endif

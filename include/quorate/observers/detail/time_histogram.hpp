@@ -12,9 +12,6 @@
 #include <mutex>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::observers {
 
 /// One thread at a time may add; any thread may read at any time. So it costs no more than a plain
@@ -88,7 +85,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::observers
-
-#include <quorate/detail/pop.hpp>
 
 #endif

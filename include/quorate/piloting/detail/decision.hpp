@@ -21,9 +21,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::piloting {
 
 /// A change that changes nothing yet.
@@ -239,7 +236,5 @@ inline std::optional<planned_change> plan_ahead(situation const& s, autopilot_op
 }
 
 }  // namespace quorate::inline v1::piloting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

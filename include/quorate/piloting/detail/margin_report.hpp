@@ -14,9 +14,6 @@
 #include <quorate/quorum_system.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What the autopilot reports of the failures that a cluster survives. Pure.
 namespace quorate::inline v1::piloting {
 
@@ -110,7 +107,5 @@ inline std::string lent_vote_text(situation const& s, server const& voter) {
 }
 
 }  // namespace quorate::inline v1::piloting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -24,9 +24,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::piloting {
 
 /// The state of one node's autopilot. Observations and the ends of changes come in; changes, the
@@ -253,7 +250,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::piloting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -18,9 +18,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A program's quorum rule, which follows the voters and their zones (doc/serve_options.md). Pure.
 namespace quorate::inline v1::piloting {
 
@@ -115,7 +112,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::piloting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

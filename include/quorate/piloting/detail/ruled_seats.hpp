@@ -16,9 +16,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// How the autopilot keeps a cluster on its program's rule while voters and zones change.
 namespace quorate::inline v1::piloting {
 
@@ -89,7 +86,5 @@ inline any_quorum quorum_with(situation const& s, seating const& all) {
 }
 
 }  // namespace quorate::inline v1::piloting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::piloting {
 
 inline bool is_dead(server const& s, autopilot_options const& o) {
@@ -293,7 +290,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::piloting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

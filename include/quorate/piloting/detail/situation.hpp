@@ -22,9 +22,6 @@
 #include <string>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The autopilot (doc/autopilot.md). `monitor` turns reports into a `situation`, `decide` turns
 /// that into at most one change, and `shell` submits it.
 namespace quorate::inline v1::piloting {
@@ -142,7 +139,5 @@ inline situation advanced(situation s, duration d) {
 }
 
 }  // namespace quorate::inline v1::piloting
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <quorate/quorums/id_list.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::quorums {
 
 /// Adds a number to a digest that depends on the order of its numbers.
@@ -70,7 +67,5 @@ template <quorum_rule Q>
 }
 
 }  // namespace quorate::inline v1::quorums
-
-#include <quorate/detail/pop.hpp>
 
 #endif

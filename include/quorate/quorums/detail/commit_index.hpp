@@ -12,9 +12,6 @@
 #include <ranges>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::quorums {
 
 /// Says what each member holds, by slot: held(slot) is a number, 0 for nothing.
@@ -202,7 +199,5 @@ constexpr std::uint64_t commit_index(Q const& q, Held const& held) {
 }
 
 }  // namespace quorate::inline v1::quorums
-
-#include <quorate/detail/pop.hpp>
 
 #endif

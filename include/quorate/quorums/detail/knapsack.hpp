@@ -10,9 +10,6 @@
 #include <optional>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::quorums {
 
 /// Something that may be taken: its weight counts towards a goal, and it has a cost.
@@ -61,7 +58,5 @@ inline std::optional<bargain> cheapest(std::vector<offer> const& offers, std::ui
 }
 
 }  // namespace quorate::inline v1::quorums
-
-#include <quorate/detail/pop.hpp>
 
 #endif

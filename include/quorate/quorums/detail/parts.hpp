@@ -20,9 +20,6 @@
 #include <tuple>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::quorums {
 
 /// Several quorum systems side by side, and their members together; `joint` and `any_of` are made
@@ -146,7 +143,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::quorums
-
-#include <quorate/detail/pop.hpp>
 
 #endif

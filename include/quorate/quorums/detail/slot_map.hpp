@@ -8,9 +8,6 @@
 #include <cstdint>
 #include <quorate/quorum_system.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::quorums {
 
 /// Where the members of one system stand in a longer list of nodes. The map translates a set of
@@ -76,7 +73,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::quorums
-
-#include <quorate/detail/pop.hpp>
 
 #endif

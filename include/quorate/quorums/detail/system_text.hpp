@@ -18,9 +18,6 @@
 #include <span>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The one spelling of a quorum system, whatever its type, in the text syntax of doc/quorums.md.
 namespace quorate::inline v1::quorums {
 
@@ -102,7 +99,5 @@ template <class Quorum>
 }
 
 }  // namespace quorate::inline v1::quorums
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <quorate/quorums/gate_tree.hpp>
 #include <type_traits>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Finds a small tree of thresholds that gives the answers of a truth table.
 namespace quorate::inline v1::quorums {
 
@@ -259,7 +256,5 @@ constexpr std::optional<gate_tree> gates_from(truth_table const& rule) {
 }
 
 }  // namespace quorate::inline v1::quorums
-
-#include <quorate/detail/pop.hpp>
 
 #endif

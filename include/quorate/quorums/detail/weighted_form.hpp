@@ -14,9 +14,6 @@
 #include <quorate/quorums/detail/truth_table.hpp>
 #include <quorate/quorums/gate_tree.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Recovers the weights of a rule that `rule_of` has stored as nested thresholds. The result is
 /// only printed (rule: rules-keep-their-trees).
 namespace quorate::inline v1::quorums {
@@ -160,7 +157,5 @@ private:
 }
 
 }  // namespace quorate::inline v1::quorums
-
-#include <quorate/detail/pop.hpp>
 
 #endif

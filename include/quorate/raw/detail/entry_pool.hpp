@@ -14,9 +14,6 @@
 #include <quorate/shared_bytes.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::raw {
 
 /// Memory for entries. Many runs share a block, which is reused when all of them are gone.
@@ -102,7 +99,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::raw
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -9,9 +9,6 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::raw {
 
 template <class Io>
@@ -77,7 +74,5 @@ constexpr void check_io() {
 }
 
 }  // namespace quorate::inline v1::raw
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -9,9 +9,6 @@
 #include <quorate/types.hpp>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::raw {
 
 /// Finds the records that have an entry. Neighboring records share one range, which saves memory,
@@ -84,7 +81,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::raw
-
-#include <quorate/detail/pop.hpp>
 
 #endif

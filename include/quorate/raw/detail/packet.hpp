@@ -18,9 +18,6 @@
 #include <span>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What raw nodes send to each other (doc/formats/raw_node.md).
 namespace quorate::inline v1::raw {
 
@@ -138,7 +135,5 @@ inline failure check_address(packet const& p, envelope const& own, member_id sel
 }
 
 }  // namespace quorate::inline v1::raw
-
-#include <quorate/detail/pop.hpp>
 
 #endif

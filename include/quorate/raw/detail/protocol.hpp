@@ -26,9 +26,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::raw {
 
 /// The state with which a run begins. A store's UUID never comes from the caller's seed, or else a
@@ -397,7 +394,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::raw
-
-#include <quorate/detail/pop.hpp>
 
 #endif

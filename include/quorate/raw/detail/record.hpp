@@ -14,9 +14,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a raw node stores (doc/formats/raw_node.md).
 namespace quorate::inline v1::raw {
 
@@ -185,7 +182,5 @@ inline failure read_record(std::uint64_t key, bytes_view bytes, record& out) {
 }
 
 }  // namespace quorate::inline v1::raw
-
-#include <quorate/detail/pop.hpp>
 
 #endif

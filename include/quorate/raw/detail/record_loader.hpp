@@ -14,9 +14,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::raw {
 
 /// Gets old entries back from the caller's storage, one range of records at a time.
@@ -71,7 +68,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::raw
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 #include <quorate/raw/recovery.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::raw {
 
 /// Turns the core's writes into records, and caches the newest entries.
@@ -225,7 +222,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::raw
-
-#include <quorate/detail/pop.hpp>
 
 #endif

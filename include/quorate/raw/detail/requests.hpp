@@ -13,9 +13,6 @@
 #include <quorate/types.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::raw {
 
 /// The core gives only codes for these.
@@ -154,7 +151,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::raw
-
-#include <quorate/detail/pop.hpp>
 
 #endif

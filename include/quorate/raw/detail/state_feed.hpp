@@ -13,9 +13,6 @@
 #include <span>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::raw {
 
 /// Gives committed commands and snapshots to the caller's state, and compacts the log.
@@ -237,7 +234,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::raw
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVICE_CLIENT_OPTIONS_HPP
 #define QUORATE_SERVICE_CLIENT_OPTIONS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
@@ -122,5 +125,8 @@ inline failure check_client_options(client_options const& o) {
 }
 
 }  // namespace quorate::inline v1::service
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVICE_GROUPS_SRC_HPP
 #define QUORATE_SERVICE_GROUPS_SRC_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <quorate/driver/engine.hpp>
 #include <quorate/hosting/host_engine.hpp>
 #include <quorate/node/detail/default_parts.hpp>
@@ -19,5 +22,8 @@ template class hosting::host_engine<serve_groups_policies>;
 template int service::serve_groups_main(int, char**, host_program<serve_groups_policies> const&);
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

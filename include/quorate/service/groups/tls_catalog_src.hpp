@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVICE_GROUPS_TLS_CATALOG_SRC_HPP
 #define QUORATE_SERVICE_GROUPS_TLS_CATALOG_SRC_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <memory>
 #include <quorate/cataloging/detail/shell.hpp>
 #include <quorate/node/detail/default_parts.hpp>
@@ -15,5 +18,8 @@ template cataloging::catalog_handle cataloging::attach(
     std::shared_ptr<hosting::host_engine<serve_groups_tls_policies>> const&, catalog_options);
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

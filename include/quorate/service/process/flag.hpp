@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVICE_PROCESS_FLAG_HPP
 #define QUORATE_SERVICE_PROCESS_FLAG_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
@@ -147,5 +150,8 @@ flag_reader assign_to(T& out, T to) {
 }
 
 }  // namespace quorate::inline v1::service
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

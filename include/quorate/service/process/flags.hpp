@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVICE_PROCESS_FLAGS_HPP
 #define QUORATE_SERVICE_PROCESS_FLAGS_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <algorithm>
 #include <cstddef>
 #include <functional>
@@ -16,9 +19,6 @@
 #include <string_view>
 #include <utility>
 #include <vector>
-
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
 
 /// A command line as a table of flags, from which its parser and its help follow. Pure.
 namespace quorate::inline v1::service {
@@ -202,6 +202,7 @@ private:
 
 }  // namespace quorate::inline v1::service
 
+// Restores the macros of other libraries.
 #include <quorate/detail/pop.hpp>
 
 #endif

@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVICE_PROCESS_SERVE_POLICIES_HPP
 #define QUORATE_SERVICE_PROCESS_SERVE_POLICIES_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <quorate/node/policies.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/quorums/one_of.hpp>
@@ -20,5 +23,8 @@ struct serve_policies : default_policies {
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

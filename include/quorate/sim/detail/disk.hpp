@@ -24,9 +24,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::sim {
 
 /// What can happen to one direct write.
@@ -197,7 +194,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <quorate/time.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::sim {
 
 /// What `execute` costs: each job starts after a time that is drawn. Jobs of a disk take long, so
@@ -105,7 +102,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

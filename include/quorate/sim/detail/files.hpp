@@ -23,9 +23,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::sim {
 
 /// The file policy of one run of a process: the production write-ahead log over a simulated disk.
@@ -361,7 +358,5 @@ private:
 static_assert(log_stores::files<files> && log_stores::direct_files<files>);
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

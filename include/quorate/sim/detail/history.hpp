@@ -25,9 +25,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::sim {
 
 /// How an operation of a client ended. An operation whose process died stays open for ever: it may
@@ -319,7 +316,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -23,9 +23,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::sim {
 
 /// What a crash takes away.
@@ -220,7 +217,5 @@ inline std::string what_is_held(node_status const& s) {
 }
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

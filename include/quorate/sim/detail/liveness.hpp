@@ -24,9 +24,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::sim {
 
 /// O11: what must happen once faults stand still. A core of nodes that commit and elect reach each
@@ -434,7 +431,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

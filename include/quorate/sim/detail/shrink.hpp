@@ -10,9 +10,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::sim {
 
 /// The smallest run that it can find and that still fails. First settings become calm; then strikes
@@ -48,7 +45,5 @@ replay shrink(replay found, Fails&& fails, std::size_t runs = 400, std::size_t n
 }
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

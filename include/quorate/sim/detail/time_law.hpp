@@ -11,9 +11,6 @@
 #include <quorate/types.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::sim {
 
 /// The oracles know each command by a number. The number of a time stamp (quorate::with_time) is
@@ -85,7 +82,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

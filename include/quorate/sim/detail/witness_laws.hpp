@@ -16,9 +16,6 @@
 #include <string>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What the simulator asks about the members that are witnesses (doc/witnesses.md). The class
 /// `sim::witness` is unrelated: it holds the oracles.
 namespace quorate::inline v1::sim {
@@ -98,7 +95,5 @@ void check_protection(Cluster& c, std::size_t n) {
 }
 
 }  // namespace quorate::inline v1::sim
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <quorate/snapshot_stores/detail/linked_ranges.hpp>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::snapshot_stores {
 
 /// The product of two checksums, as polynomials modulo that of CRC-32C.
@@ -112,7 +109,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::snapshot_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

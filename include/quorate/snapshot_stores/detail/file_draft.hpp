@@ -27,9 +27,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::snapshot_stores {
 
 template <class Files>
@@ -274,7 +271,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::snapshot_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

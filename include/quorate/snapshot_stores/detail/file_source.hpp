@@ -24,9 +24,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::snapshot_stores {
 
 /// Reads `size` bytes into `out`, or as many as the file has from there on.
@@ -186,7 +183,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::snapshot_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::snapshot_stores {
 
 /// Bytes of a state that are not in the snapshot's file, but in a *range file* beside it, which a
@@ -134,7 +131,5 @@ failure read_chunk_parts(Files& files, typename Files::file const& file, std::st
 }
 
 }  // namespace quorate::inline v1::snapshot_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

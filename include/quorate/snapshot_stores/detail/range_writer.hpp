@@ -25,9 +25,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::snapshot_stores {
 
 /// In a state, this and a size (u64) announce bytes that a receiver should keep in a range file.
@@ -174,7 +171,5 @@ public:
 };
 
 }  // namespace quorate::inline v1::snapshot_stores
-
-#include <quorate/detail/pop.hpp>
 
 #endif

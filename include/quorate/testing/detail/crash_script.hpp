@@ -13,9 +13,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What the crash kit of log stores does to a store, and what it may expect to find afterwards.
 namespace quorate::inline v1::testing {
 
@@ -242,7 +239,5 @@ bool play(Make& make, Alive alive, std::span<crash_step const> script, crash_his
 }
 
 }  // namespace quorate::inline v1::testing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

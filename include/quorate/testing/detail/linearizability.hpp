@@ -18,9 +18,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Whether a history of operations is one that a single machine could have produced, doing one
 /// operation at a time, each between its call and its return. (Wing and Gong 1993; with Lowe's
 /// memory of what was tried; with one search per key, since linearizability is local: Horn and
@@ -278,7 +275,5 @@ linearizability check_linearizable(std::span<timed<typename Model::operation> co
 }
 
 }  // namespace quorate::inline v1::testing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -14,9 +14,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::testing {
 
 /// The scenario that mixes all calls, in an order that is arbitrary but the same in each run. After
@@ -197,7 +194,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::testing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::testing {
 
 /// Drives one fresh store as a node does, and notes what it does wrong.
@@ -132,7 +129,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::testing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

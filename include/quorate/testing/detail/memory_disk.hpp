@@ -19,9 +19,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The disk of all tests that cut the power. This file says what a power loss can take. Which
 /// operations fail, and when, is said by the classes above it: `crash_disk` strikes in one
 /// operation of a store's script, `sim::disk` is a node's disk in the simulated world.
@@ -273,7 +270,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::testing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

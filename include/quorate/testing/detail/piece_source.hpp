@@ -9,9 +9,6 @@
 #include <quorate/shared_bytes.hpp>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::testing {
 
 /// Feeds a reader as a snapshot does. Each piece overwrites the previous one, so that a decoder
@@ -36,7 +33,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::testing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::testing {
 
 /// Gives the laws their facts about one cluster of raw nodes. Each function returns what is wrong
@@ -79,7 +76,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::testing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

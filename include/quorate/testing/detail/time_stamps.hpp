@@ -11,9 +11,6 @@
 #include <quorate/state_machine.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Makes the stamps that a leader would write. `Machine` is a timed machine in its plain form.
 namespace quorate::inline v1::testing {
 
@@ -54,7 +51,5 @@ bool fire_due(Machine& m, cluster_time time, entry_place& last) {
 }
 
 }  // namespace quorate::inline v1::testing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -18,9 +18,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::transports {
 
 /// One connection with a peer, dialled or accepted, as decisions on values: something happens, and
@@ -244,7 +241,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A frame carries one parcel (doc/formats/wire.md). Layout, little-endian:
 ///
 ///     0  crc32c  u32   over [4, 24 + message) and, unless the frame is an append or a piece, over
@@ -328,7 +325,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

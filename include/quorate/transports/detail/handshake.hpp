@@ -21,9 +21,6 @@
 #include <string_view>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The first messages on a connection. The dialler says which node it is and which node it expects.
 /// The other side says which node *it* is, or why it refuses. Both sides judge by the same pure
 /// function. The bytes are in handshake_format.hpp.
@@ -239,7 +236,5 @@ inline failure judge_reply(local_identity const& self, std::uint64_t group, node
 }
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

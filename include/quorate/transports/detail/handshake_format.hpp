@@ -24,9 +24,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The bytes of a handshake (doc/formats/wire.md). Their outer form never changes, so that programs
 /// of different versions can still tell each other why they refuse. handshake.hpp says how a
 /// handshake is judged.
@@ -301,7 +298,5 @@ inline std::optional<hello> decode_hello(bytes_view whole) {
 }
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

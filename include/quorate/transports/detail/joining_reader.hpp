@@ -12,9 +12,6 @@
 #include <span>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::transports {
 
 /// A frame_reader that also joins pieces: `next` returns the large frames that they make up.
@@ -114,7 +111,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

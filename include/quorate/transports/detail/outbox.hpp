@@ -15,9 +15,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::transports {
 
 /// Appends, and forwarded writes with their results, may be large. They go in the order in which
@@ -233,7 +230,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,9 +8,6 @@
 #include <quorate/detail/splitmix64.hpp>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a transport decides about a peer, as values: when to dial it again, and how often to
 /// complain. Pure.
 namespace quorate::inline v1::transports {
@@ -74,7 +71,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

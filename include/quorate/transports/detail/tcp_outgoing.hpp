@@ -28,9 +28,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::transports {
 
 /// Whether the other host caused this error of a dial. A local error or a timeout is no evidence
@@ -247,7 +244,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

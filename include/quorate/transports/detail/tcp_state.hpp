@@ -26,9 +26,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::transports {
 
 /// The state behind tcp_endpoint. It outlives the endpoint as long as an operation is pending,
@@ -229,7 +226,5 @@ void tcp_state<Transport, Executor, Receiver>::outgoing_ended(outgoing& c,
 }
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -24,9 +24,6 @@
 #include <string>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::transports {
 
 using tls_context = std::unique_ptr<SSL_CTX, openssl_free<&SSL_CTX_free>>;
@@ -266,7 +263,5 @@ inline std::string try_handshake(SSL_CTX& context, bool mutual, validity& valid)
 }  // namespace tls_detail
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -24,9 +24,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::transports {
 
 /// What a connection reads from and writes to: a socket with TLS, or without it if the mode and the
@@ -229,7 +226,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -17,9 +17,6 @@
 #include <type_traits>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The bytes of a message (doc/formats/wire.md): both pairs, the term and the start number, then
 /// the fields of its kind, all little-endian and of fixed width. The fields of each kind are listed
 /// once, for both directions, so that reading cannot differ from writing. Pure; nothing allocates.
@@ -243,7 +240,5 @@ inline std::optional<message> decode_message(std::uint8_t kind, bytes_view bytes
 }
 
 }  // namespace quorate::inline v1::transports
-
-#include <quorate/detail/pop.hpp>
 
 #endif

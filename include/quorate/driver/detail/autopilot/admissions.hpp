@@ -21,9 +21,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// How servers with an autopilot find a cluster and ask to be admitted. A server without a leader
@@ -129,7 +126,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -14,9 +14,6 @@
 #include <string>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// What a server with an automatic start says in handshakes about where it belongs
@@ -75,7 +72,5 @@ inline bool waits_with_data(peer_identity const& peer) {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <quorate/types.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 template <class Policies>
@@ -68,7 +65,5 @@ struct pilot_hooks {
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

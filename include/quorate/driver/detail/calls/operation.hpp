@@ -22,9 +22,6 @@
 #include <type_traits>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// A pending asynchronous operation whose handler type is not known any more: one function pointer,
@@ -264,7 +261,5 @@ inline error_code as_error_code(errc e) {
 inline error_code as_error_code(error_code const& e) { return e ? e : error_code{}; }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -18,9 +18,6 @@
 #include <type_traits>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Connects a replica's snapshots to the limit of its log, and to the free space of the log's disk.
@@ -167,7 +164,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <span>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Compares the answers of a log store with its contract (rule: store-answers-are-checked).
 namespace quorate::inline v1::driver {
 
@@ -149,7 +146,5 @@ failure check_against_log(entry_runs const& runs, log_index first, Log const& lo
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

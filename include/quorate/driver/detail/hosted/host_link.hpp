@@ -11,9 +11,6 @@
 #include <quorate/transport.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// What a node asks and tells the host that it runs on, through its transport. A transport may lack
@@ -132,7 +129,5 @@ struct host_link {
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -7,9 +7,6 @@
 #include <cstdint>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Decides which batches of a host's replica are *routine* (rule: routine-batches-skip-upkeep).
@@ -62,7 +59,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

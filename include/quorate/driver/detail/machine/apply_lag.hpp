@@ -8,9 +8,6 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Decides whether a node is far behind in applying (node_status::behind). It measures time and not
@@ -54,7 +51,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

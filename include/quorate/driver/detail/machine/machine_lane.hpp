@@ -28,9 +28,6 @@
 #include <type_traits>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// How far the state machine has applied the log. Each committed entry is applied once, in the
@@ -418,7 +415,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -19,9 +19,6 @@
 #include <type_traits>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Calls a machine about its state, and never throws. snapshots/saved_state.hpp takes the state to
 /// a snapshot store and back.
 namespace quorate::inline v1::driver {
@@ -156,7 +153,5 @@ failure load_machine(Machine& fresh, reader& in, std::uint32_t version) {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

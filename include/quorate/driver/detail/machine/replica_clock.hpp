@@ -15,9 +15,6 @@
 #include <quorate/types.hpp>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// A replica's timing::timekeeper, which has the functions' descriptions. It is empty unless the
@@ -114,7 +111,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

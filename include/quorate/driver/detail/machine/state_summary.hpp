@@ -14,9 +14,6 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/state_machine.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Roughly what a machine holds before its first command. It does not depend on the order in which
@@ -85,7 +82,5 @@ template <class M>
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,9 +8,6 @@
 #include <cstdint>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Decides how many writes complete in one turn of the state machine.
@@ -58,7 +55,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

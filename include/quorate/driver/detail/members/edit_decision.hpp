@@ -19,9 +19,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Decides whether an edit of the members is made, so that no change stops a working cluster. Pure.
 namespace quorate::inline v1::driver {
 
@@ -144,7 +141,5 @@ template <class Terms, class Quorum>
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

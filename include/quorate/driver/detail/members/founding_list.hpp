@@ -12,9 +12,6 @@
 #include <string>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// The servers that found a cluster by themselves at any start at which all of them are empty.
@@ -94,7 +91,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -20,9 +20,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a pending cluster tells its clients and operators. Pure.
 namespace quorate::inline v1::driver {
 
@@ -115,7 +112,5 @@ template <class Quorum>
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -17,9 +17,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A cluster serves clients only under a quorum system that the program's rule gave, or that
 /// somebody ordered. Any other configuration is pending (rule: served-systems-are-chosen). Pure.
 namespace quorate::inline v1::driver {
@@ -158,7 +155,5 @@ template <class Quorum>
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

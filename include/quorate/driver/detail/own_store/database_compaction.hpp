@@ -20,9 +20,6 @@
 #include <quorate/types.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// The strategy of a node whose database replaces regular snapshots. It syncs the database, and
@@ -216,7 +213,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

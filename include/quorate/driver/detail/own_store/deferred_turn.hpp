@@ -8,9 +8,6 @@
 #include <cstdint>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Decides how long a turn of the state machine waits for a deferred `apply`. A running node waits
@@ -49,7 +46,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <quorate/types.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// The steps of `stage::importing`: a founder saves its machine as the state after entry 1, and its
@@ -61,7 +58,5 @@ struct first_snapshot {
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Loads a received snapshot into the machine at work (rule: loads-in-place-restart). It is a job
@@ -67,7 +64,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -7,9 +7,6 @@
 #include <cstddef>
 #include <optional>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// The checksum that outvotes all others in a map from replicas to checksums: at least two replicas
@@ -29,7 +26,5 @@ std::optional<Checksum> prevailing_checksum(Checksums const& all) {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -23,9 +23,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Connects a `result_exchange` to the network, the observer and the status. Does nothing if the
@@ -125,7 +122,5 @@ struct no_result_checker {
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

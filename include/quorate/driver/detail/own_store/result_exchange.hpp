@@ -22,9 +22,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Takes the messages of a `result_exchange`. It may lose, repeat and reorder them.
@@ -286,7 +283,5 @@ constexpr result_functions const* result_functions_of() {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

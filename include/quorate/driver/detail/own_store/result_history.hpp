@@ -17,9 +17,6 @@
 #include <span>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Stands for an entry that has no result, that this node has not applied, or whose result cannot
@@ -97,7 +94,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,9 +10,6 @@
 #include <quorate/types.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a node records of the program's store, and what the next start concludes from it
 /// (rule: stores-have-a-history). doc/formats/wal.md has the format. Pure.
 namespace quorate::inline v1::driver {
@@ -129,7 +126,5 @@ constexpr position_verdict judge_position(run_record const& last, position_facts
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

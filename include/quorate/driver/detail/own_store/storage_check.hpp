@@ -14,9 +14,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// What a `damage_reporting_machine` reports; empty if it knows of no damage.
@@ -78,7 +75,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

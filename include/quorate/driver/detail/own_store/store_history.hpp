@@ -28,9 +28,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 inline void add_note(recovered_log& log, std::string const& text) {
@@ -299,7 +296,5 @@ core::on_demand<store_history> make_history([[maybe_unused]] node_options<Polici
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

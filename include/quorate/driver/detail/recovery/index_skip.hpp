@@ -8,9 +8,6 @@
 #include <quorate/log_store.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Where the log of a restored or recovered cluster continues. Its indexes and terms follow the
 /// wall clock, faster than a cluster uses them up. So they exceed those of each earlier cluster,
 /// also of one from the same backup (rule: successors-skip-ahead). Pure.
@@ -74,7 +71,5 @@ constexpr log_id skipped_after_recovery(log_id entry) {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

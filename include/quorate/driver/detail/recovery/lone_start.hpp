@@ -14,9 +14,6 @@
 #include <span>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// When a restored or recovered cluster is pending, although its quorum type has a value with one
@@ -57,7 +54,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -31,9 +31,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// What is to be written to a survivor's store.
@@ -200,7 +197,5 @@ std::pair<lone_survivor<Quorum>, failure> plan_survival(recovered_log const& log
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

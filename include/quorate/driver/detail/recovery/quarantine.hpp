@@ -15,9 +15,6 @@
 #include <quorate/types.hpp>
 #include <span>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Decides which replicas serve no clients, because they differ from the others
 /// (rule: odd-replicas-serve-nothing). Only the leader judges, so that the replicas in quarantine
 /// are never more than the cluster can spare. Pure.
@@ -100,7 +97,5 @@ inline constexpr char const* quarantine_text =
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

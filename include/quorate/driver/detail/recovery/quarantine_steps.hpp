@@ -23,9 +23,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Sends and obeys the verdicts of quarantine.hpp (rule: odd-replicas-serve-nothing). It only
@@ -127,7 +124,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

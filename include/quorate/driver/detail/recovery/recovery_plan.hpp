@@ -25,9 +25,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Whether a recovery can keep all writes. A stopped node does not know which members are lost, so
 /// it names every set of survivors that would be enough. Pure.
 namespace quorate::inline v1::driver {
@@ -112,7 +109,5 @@ std::pair<lone_survivor<Quorum>, failure> plan_recovery(recovered_log const& log
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

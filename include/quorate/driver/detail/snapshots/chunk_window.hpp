@@ -9,9 +9,6 @@
 #include <quorate/time.hpp>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Which chunks of a snapshot to ask for next. Some are asked for ahead, so that the network does
@@ -125,7 +122,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

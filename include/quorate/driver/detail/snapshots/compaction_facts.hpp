@@ -9,9 +9,6 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// The state of a node's log and state machine, as a `compaction_strategy` sees it.
@@ -47,7 +44,5 @@ inline kept_snapshots scheduled_snapshots(snapshot_schedule const& schedule, log
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

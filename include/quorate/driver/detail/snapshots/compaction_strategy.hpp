@@ -18,9 +18,6 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Decides when a node saves snapshots, which ones it keeps, and how far it compacts its log.
@@ -155,7 +152,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

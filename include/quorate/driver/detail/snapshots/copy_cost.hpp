@@ -6,9 +6,6 @@
 #include <algorithm>
 #include <cstdint>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Where the state of a received snapshot goes.
@@ -33,7 +30,5 @@ constexpr std::uint64_t copy_cost(std::uint64_t bytes, copy_target const& to) {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

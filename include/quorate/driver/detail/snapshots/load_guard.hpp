@@ -14,9 +14,6 @@
 #include <quorate/work_progress.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Protects a running machine from a second one that loads a received snapshot
@@ -57,7 +54,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

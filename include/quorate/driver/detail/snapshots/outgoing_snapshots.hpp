@@ -20,9 +20,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// The transfers of this node's snapshots to other members. It decides whose requests are served,
@@ -100,7 +97,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -9,9 +9,6 @@
 #include <quorate/time.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Decides when to report that a snapshot has paused commands: at 100 ms, and then once for each
@@ -39,7 +36,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -23,9 +23,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Takes the state of a machine to a snapshot store and back, a chunk at a time. Both directions
 /// block as long as the machine and the store do, and never throw.
 namespace quorate::inline v1::driver {
@@ -209,7 +206,5 @@ failure load(hosted_machine& machine, Source& from, work_progress& progress) {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

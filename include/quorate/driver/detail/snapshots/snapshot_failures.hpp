@@ -16,9 +16,6 @@
 #include <quorate/time.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Keeps the last failure to save, receive or read a snapshot for the node's status, and words the
@@ -84,7 +81,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 #include <quorate/work_progress.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// A draft that can leave its syncs until the end, as `snapshot_stores::file_draft` does.
@@ -281,7 +278,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

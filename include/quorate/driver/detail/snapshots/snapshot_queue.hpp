@@ -16,9 +16,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Who fetches snapshots from this node, in the order in which they came. The first few have their
@@ -159,7 +156,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <quorate/types.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Shares one lane between the two readers of the newest snapshot: the lender, which opens it for
@@ -82,7 +79,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,6 @@
 #include <quorate/types.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// A receiver's report that a snapshot loads with another digest, and what its sender knows of such
@@ -46,7 +43,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,9 +10,6 @@
 #include <quorate/driver/detail/snapshots/copy_cost.hpp>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// What a replica holds of its disk's `space_monitor`, and when it asks again after a refusal
@@ -290,7 +287,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

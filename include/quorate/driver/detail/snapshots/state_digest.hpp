@@ -17,9 +17,6 @@
 #include <quorate/snapshot_store.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Keeps a machine's `state_digest` with its snapshot (rule: loads-match-the-digest). It is a last
 /// row of `snapshot_head::state_types` without a name or a type, which 0.3.0 ignores.
 namespace quorate::inline v1::driver {
@@ -119,7 +116,5 @@ inline constexpr char const* refused_state_advice =
     "; this node does not serve that state; keep the sender's data, and see doc/repair.md";
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

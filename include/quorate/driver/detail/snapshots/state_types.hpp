@@ -18,9 +18,6 @@
 #include <quorate/snapshot_store.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Writes and checks `snapshot_head::state_types` (rule: stored-bytes-keep-their-type). Pure.
 namespace quorate::inline v1::driver {
 
@@ -70,7 +67,5 @@ inline failure check_state_types(machine_traits const& machine, snapshot_head co
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -35,9 +35,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// How a node comes to belong to a cluster, as decisions on values: bootstrap, join, open
 /// (rule: one-first-configuration).
 namespace quorate::inline v1::driver {
@@ -452,7 +449,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -9,9 +9,6 @@
 #include <quorate/time.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Puts snapshots that have no directory into that of the log.
@@ -35,7 +32,5 @@ node_options<Policies> completed(node_options<Policies> o) {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -18,9 +18,6 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Decides what may become of the data that a machine has before its first command
 /// (rule: initial-states-agree). Pure.
 namespace quorate::inline v1::driver {
@@ -216,7 +213,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

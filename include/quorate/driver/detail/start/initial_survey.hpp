@@ -12,9 +12,6 @@
 #include <quorate/log_store.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Asks a state machine for what `initial_state` decides by. All calls block, and together they
 /// save a node's machine at most once.
 namespace quorate::inline v1::driver {
@@ -85,7 +82,5 @@ struct survey_options {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,9 +10,6 @@
 #include <quorate/node/start.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What `node::async_start` takes from the node's own entry in the list. Pure.
 namespace quorate::inline v1::driver {
 
@@ -39,7 +36,5 @@ template <class TransportOptions>
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

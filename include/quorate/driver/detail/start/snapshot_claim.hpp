@@ -19,9 +19,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Reserves a directory of snapshots for one log, if that log's own lock and identity do not guard
@@ -98,7 +95,5 @@ using snapshot_claim_of =
     decltype(driver::make_snapshot_claim(std::declval<node_options<Policies> const&>()));
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Compares a program's own quorum type with what a data directory has recorded of it
 /// (rule: rules-keep-their-answers). Until the cluster has `levels::with_rule_digests`, that record
 /// is the `rule_file`, which earlier releases ignore. `Types` is a `type_record`, or a substitute
@@ -123,7 +120,5 @@ bool must_record_rules([[maybe_unused]] Types& types, [[maybe_unused]] Raft cons
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -28,9 +28,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Which types the commands and the stored results in a data directory were written with
 /// (rule: types-checked-at-open). The record has files of its own, which earlier releases ignore;
 /// doc/formats/wal.md describes them.
@@ -399,7 +396,5 @@ using type_record_of = decltype(make_type_record<Policies>(
     std::declval<node_options<Policies> const&>(), std::declval<machine_traits const&>()));
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

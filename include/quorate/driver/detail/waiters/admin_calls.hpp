@@ -18,9 +18,6 @@
 #include <type_traits>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// What an operator asks of a running node: to hand over, to change the membership, to tell it. The
@@ -141,7 +138,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

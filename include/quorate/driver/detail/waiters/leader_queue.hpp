@@ -14,9 +14,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::driver {
 
 /// Requests of one kind that wait for a leader (node_options::leader_wait), in the order in which
@@ -118,7 +115,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

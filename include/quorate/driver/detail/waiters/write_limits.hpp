@@ -8,9 +8,6 @@
 #include <quorate/errc.hpp>
 #include <quorate/space.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Decides whether a write may enter the log. Pure.
 namespace quorate::inline v1::driver {
 
@@ -69,7 +66,5 @@ inline write_pressure pressure_of(write_limits const& limits) {
 }
 
 }  // namespace quorate::inline v1::driver
-
-#include <quorate/detail/pop.hpp>
 
 #endif

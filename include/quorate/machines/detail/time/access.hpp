@@ -7,9 +7,6 @@
 #include <quorate/cluster_time.hpp>
 #include <quorate/types.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// All that a program compiles of the replicated clock unless it includes with_time.hpp.
 namespace quorate::inline v1::timing {
 
@@ -47,7 +44,5 @@ class machine_clock;
 inline constexpr std::uint32_t version_bit = 1U << 29U;
 
 }  // namespace quorate::inline v1::timing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -6,9 +6,6 @@
 #include <algorithm>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::timing {
 
 /// Adds up the time in which a peer was heard. A silence counts as `gap_max` at most.
@@ -23,7 +20,5 @@ struct contact_clock {
 };
 
 }  // namespace quorate::inline v1::timing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <span>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The interface between an engine and the timekeeper of a timed machine. Engines do not know the
 /// type of their machine, and those of other programs should not contain a timekeeper.
 namespace quorate::inline v1::timing {
@@ -74,7 +71,5 @@ struct functions {
 };
 
 }  // namespace quorate::inline v1::timing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

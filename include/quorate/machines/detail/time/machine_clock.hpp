@@ -16,9 +16,6 @@
 #include <quorate/machines/detail/time/access.hpp>
 #include <quorate/state_machine.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::timing {
 
 template <class M>
@@ -140,7 +137,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::timing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -6,9 +6,6 @@
 #include <algorithm>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::timing {
 
 /// Grants turns at a bounded rate, with bursts.
@@ -27,7 +24,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::timing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

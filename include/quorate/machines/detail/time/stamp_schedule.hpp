@@ -12,9 +12,6 @@
 #include <quorate/types.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::timing {
 
 /// Decides when a leader writes a stamp that no command has asked for. Pure.
@@ -91,7 +88,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::timing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

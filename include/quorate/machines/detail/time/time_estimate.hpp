@@ -12,9 +12,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::timing {
 
 /// What one replica would stamp: the last stamp in its log, plus the time since then in which
@@ -175,7 +172,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::timing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <quorate/types.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::timing {
 
 /// One replica's part of the replicated clock: which time it stamps as a leader, and when. Pure.
@@ -105,7 +102,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::timing
-
-#include <quorate/detail/pop.hpp>
 
 #endif

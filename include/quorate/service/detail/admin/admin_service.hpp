@@ -30,9 +30,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The port of a node or a host. It listens, checks rights, and hands each request to the handler
@@ -283,7 +280,5 @@ failure open_admin_port(node_handle const& node, admin_options options, opened_p
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

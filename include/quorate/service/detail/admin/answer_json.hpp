@@ -26,9 +26,6 @@
 #include <string_view>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The operator's answers in JSON; doc/admin_http.md lists the fields. What is unknown is null.
 namespace quorate::inline v1::service {
 
@@ -257,7 +254,5 @@ inline http_response snapshot_response(snapshot_report const& r) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

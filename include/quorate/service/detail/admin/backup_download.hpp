@@ -18,9 +18,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A held backup as the bytes of a backup file, of which a client may ask for any range. Pure.
 namespace quorate::inline v1::service {
 
@@ -160,7 +157,5 @@ inline http_response backup_response(held_backup const& b, std::string const& pr
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

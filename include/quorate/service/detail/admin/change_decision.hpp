@@ -25,9 +25,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Decides what a request to change the membership leads to. Pure.
 namespace quorate::inline v1::service {
 
@@ -144,7 +141,5 @@ std::variant<cluster_answer, approved_change<Quorum>> decide_change(
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -18,9 +18,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What the handlers of routes share.
 namespace quorate::inline v1::service {
 
@@ -160,7 +157,5 @@ inline callback<cluster_answer const&> begin_change(route_call const& call, bool
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 #include <variant>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a node answers to an operator's order to fall back (doc/site_loss.md). Only its core finds
 /// out which members respond, so the core makes the refusals that depend on that. Pure.
 namespace quorate::inline v1::service {
@@ -131,7 +128,5 @@ template <class Terms, class Quorum>
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

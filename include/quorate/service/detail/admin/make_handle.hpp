@@ -30,9 +30,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Fills a `node_handle` for one set of policies. This is all that the service layer compiles for
 /// a program's own types.
 namespace quorate::inline v1::service {
@@ -243,7 +240,5 @@ node_handle handle_of(node<Machine, Policies> const& n, admin_hints const& hints
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <quorate/service/detail/admin/system_text.hpp>
 #include <ranges>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 inline member_view view_of(member_report const& m, bool leads, log_index last_index,
@@ -196,7 +193,5 @@ template <class Quorum>
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The node or the host that a port serves, with the rules of `node_handle`.
@@ -55,7 +52,5 @@ using owner_pointer = std::shared_ptr<port_owner const>;
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -7,9 +7,6 @@
 #include <quorate/node/status.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 inline constexpr char const* removal_text =
@@ -95,7 +92,5 @@ std::string why_probe_fails(Status const& status, bool for_clients) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -20,9 +20,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A port is a list of route sets, and each set is a table of rows. Matching, rights, the errors
 /// 404 and 405, OpenAPI and doc/routes.md all follow from those rows. Pure.
 namespace quorate::inline v1::service {
@@ -222,7 +219,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 #include <quorate/service/detail/page/zone_margin.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The status page (doc/monitoring.md). Pure.
 namespace quorate::inline v1::service {
 
@@ -228,7 +225,5 @@ inline html verdict_section(page_verdict const& verdict, html const& more) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

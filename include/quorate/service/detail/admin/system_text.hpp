@@ -17,9 +17,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Converts between a node's quorum type and the text form of doc/quorums.md, in which operators
 /// read and write quorum systems.
 namespace quorate::inline v1::service {
@@ -66,7 +63,5 @@ std::optional<Quorum> with_seat_moved(Quorum system, node_id from, node_id to) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

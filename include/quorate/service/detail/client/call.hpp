@@ -8,9 +8,6 @@
 #include <quorate/shared_bytes.hpp>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// Names a call among those of a client and its groups' clients. Never 0.
@@ -33,7 +30,5 @@ struct client_call {
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -21,9 +21,6 @@
 // Becomes part of a function's symbol, so that the linker's error says what is missing.
 #define QUORATE_OF_CLIENT [[gnu::abi_tag("if_undefined_link_quorate_client_or_client_src_hpp")]]
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The functions of a `client_runner` that a `client` calls. They are defined in runner.hpp, so a
@@ -84,8 +81,6 @@ private:
 using client_engine = basic_client_engine<>;
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #undef QUORATE_OF_CLIENT
 

@@ -16,9 +16,6 @@
 #include <quorate/service/detail/stream/messages.hpp>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// Decides which connections a client has while it shares them with no other: the current one, and
@@ -127,7 +124,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <quorate/types.hpp>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// Decides which connection carries the calls that need no leader, under the option `read_nearby`:
@@ -93,7 +90,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

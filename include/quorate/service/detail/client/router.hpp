@@ -18,9 +18,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 enum class server_rank : std::uint8_t { unusable, unfit, ready, leader };
@@ -204,7 +201,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -25,9 +25,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The addresses that a client may dial, and what happened at each. Pure; not thread-safe.
@@ -214,7 +211,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The client's side of the HTTP exchange that begins a stream (doc/formats/stream.md). Pure.
 namespace quorate::inline v1::service {
 
@@ -105,7 +102,5 @@ inline std::optional<upgrade_answer> parse_upgrade(std::string_view bytes) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -6,9 +6,6 @@
 #include <algorithm>
 #include <quorate/time.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The present time for one round of decisions. It remembers the earliest future time that any of
@@ -32,7 +29,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -17,9 +17,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The flags of a server's autopilot (doc/autopilot.md). Pure.
 namespace quorate::inline v1::service {
 
@@ -142,7 +139,5 @@ inline autopilot_options autopilot_options_of(process_options const& o) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

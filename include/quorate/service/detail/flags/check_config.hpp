@@ -16,9 +16,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What `--check-config` checks beyond the settings themselves. The functions block, and return one
 /// line that says what is wrong, or an empty string.
 namespace quorate::inline v1::service {
@@ -106,7 +103,5 @@ template <class Options, bool HasTls>
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

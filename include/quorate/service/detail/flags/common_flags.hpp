@@ -20,9 +20,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The sets of flags from which nodes, hosts and witnesses compose their tables. Where a flag means
 /// something else to each, the caller gives its help. A table refers to `o`, which must outlive it.
 namespace quorate::inline v1::service {
@@ -304,7 +301,5 @@ inline constexpr char const* port_tls_help =
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -11,9 +11,6 @@
 #include <string_view>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Checks of a whole command line. Pure. Each function that returns a string returns one line that
 /// says what is wrong, or an empty string.
 namespace quorate::inline v1::service {
@@ -203,7 +200,5 @@ inline bool is_everywhere(std::string_view address) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,9 +10,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The syntax of a server's configuration file (doc/configuration.md). Pure.
 namespace quorate::inline v1::service {
 
@@ -80,7 +77,5 @@ inline bool is_document_marker(config_line const& line) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

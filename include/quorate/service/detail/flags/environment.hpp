@@ -13,9 +13,6 @@
 #include <unistd.h>
 #endif
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The environment variables that configure a server.
 namespace quorate::inline v1::service {
 
@@ -61,7 +58,5 @@ inline constexpr std::string_view variable_prefix = "QUORATE_SERVER_";
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

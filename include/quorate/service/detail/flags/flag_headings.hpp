@@ -6,9 +6,6 @@
 #include <quorate/service/process/flags.hpp>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The headings in a server's help.
@@ -38,7 +35,5 @@ struct flag_headings {
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The flags for the limits, the HTTP options and the planned stop of a port. The table refers to
 /// the options, which must outlive it.
 namespace quorate::inline v1::service {
@@ -162,7 +159,5 @@ void add_http_flags(flag_table& t, Options& o) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

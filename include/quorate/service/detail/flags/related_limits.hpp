@@ -12,9 +12,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Flags that need other limits raised, or that other settings leave without effect. Pure.
 namespace quorate::inline v1::service {
 
@@ -111,7 +108,5 @@ template <class Size>
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The command line of a program that calls `serve`. Pure.
 namespace quorate::inline v1::service {
 
@@ -143,7 +140,5 @@ inline server_options server_options_of(process_options const& o, program_names 
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,9 +8,6 @@
 #include <quorate/service/process/options.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The parts of a server's `--help` that surround its flags.
 namespace quorate::inline v1::service {
 
@@ -56,7 +53,5 @@ quoratectl then needs --cacert ca.crt, and the last word of access.txt in QUORAT
 )";
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

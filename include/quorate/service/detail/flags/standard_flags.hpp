@@ -12,9 +12,6 @@
 #include <quorate/service/process/options.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The flags of a node that has data. The table refers to `o`, which must outlive it.
 namespace quorate::inline v1::service {
 
@@ -139,7 +136,5 @@ inline std::string usage_text(flag_table const& flags) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

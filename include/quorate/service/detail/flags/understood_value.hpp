@@ -11,9 +11,6 @@
 #include <quorate/service/process/flags.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a setting's value means, where the operator may have meant something else.
 namespace quorate::inline v1::service {
 
@@ -60,7 +57,5 @@ inline amount_range const* unit_range_of([[maybe_unused]] flag const& f) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -35,9 +35,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// Everything of a port runs on one strand.
@@ -521,7 +518,5 @@ inline failure http_responder::begin(long_request kind, std::function<void()> on
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

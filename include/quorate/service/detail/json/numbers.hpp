@@ -18,9 +18,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Converts numbers to and from text, exactly and in any locale. `json_range` describes the bits.
 namespace quorate::inline v1::service {
 
@@ -191,7 +188,5 @@ inline std::string floating_text(std::uint64_t bits, floating_format format) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -25,9 +25,6 @@
 #include <string_view>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Boost.JSON parses the syntax. Its document type would round numbers and drop repeated keys, so
 /// this keeps a flat list of tokens.
 namespace quorate::inline v1::service {
@@ -177,7 +174,5 @@ inline failure parse_json(std::string_view text, json_token_list& tokens,
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

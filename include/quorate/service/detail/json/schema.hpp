@@ -21,9 +21,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Generates JSON Schema 2020-12, the dialect of OpenAPI 3.1, from the descriptions of types. Pure.
 namespace quorate::inline v1::service {
 
@@ -294,7 +291,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -20,9 +20,6 @@
 #include <type_traits>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Derives the `json_type` of a type from its `codecs::shape`, at compile time.
 namespace quorate::inline v1::service {
 
@@ -222,7 +219,5 @@ constexpr json_type make_json_type() {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -22,9 +22,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Reads tokens into a value, by the description of its type (doc/commands.md has the table). Pure.
 namespace quorate::inline v1::service {
 
@@ -335,7 +332,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <type_traits>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Finds and calls a state machine's optional `query_keys` and `changed_keys` (watch_keys.hpp).
 namespace quorate::inline v1::service {
 
@@ -135,7 +132,5 @@ void add_changed_keys(entry_run const& run, watch_keys& keys) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

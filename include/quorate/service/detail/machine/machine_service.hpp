@@ -32,9 +32,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The body of POST /v1/sessions/limit.
@@ -423,7 +420,5 @@ failure open_server_port(node_handle const& node, served_nodes nodes, machine_ta
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <quorate/transport.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The functions of `node_calls` for one set of policies.
@@ -78,7 +75,5 @@ node_calls calls_of(std::shared_ptr<driver::engine<Policies>> engine) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

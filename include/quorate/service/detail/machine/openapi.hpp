@@ -23,9 +23,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Describes the routes of a service's clients (doc/http.md) in OpenAPI 3.1.
 namespace quorate::inline v1::service {
 
@@ -407,7 +404,5 @@ inline std::string openapi_text(std::span<route_row const> rows, machine_operati
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -14,9 +14,6 @@
 #include <quorate/types.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Declares what `server` calls, without the code for operators' requests, so that a file with
 /// QUORATE_SEPARATE_HOST_SERVER does not parse that code.
 namespace quorate::inline v1::service {
@@ -82,7 +79,5 @@ failure open_host_server(std::shared_ptr<Engine> const& engine, Find find,
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -25,9 +25,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The routes of a state machine's commands, queries and sessions (doc/http.md). Pure.
 namespace quorate::inline v1::service {
 
@@ -265,7 +262,5 @@ inline http_verdict judge_machine_request(http_head const& head, route_row const
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -23,9 +23,6 @@
 #include <string_view>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The metrics of a server's port (doc/metrics.md). Labels come from the state machine's types,
@@ -194,7 +191,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

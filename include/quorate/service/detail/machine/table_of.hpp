@@ -32,9 +32,6 @@
 #include <utility>
 #include <variant>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Fills a `machine_table`. This is all that a server compiles for a program's own types.
 namespace quorate::inline v1::service {
 
@@ -334,7 +331,5 @@ machine_table const& table_of() {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

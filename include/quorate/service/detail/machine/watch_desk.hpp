@@ -25,9 +25,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// Keeps the watches of a port: queries that wait until their answer has another tag. Those at one
@@ -341,7 +338,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -8,9 +8,6 @@
 #include <cstddef>
 #include <quorate/service/detail/machine/watch_schedule.hpp>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// Gives the watches of a port about a tenth of the state machines' time, in short slices. It
@@ -60,7 +57,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -38,9 +38,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The steps of `--rehearse`, on the open log and the snapshots in the copy of a data directory.
@@ -294,7 +291,5 @@ int rehearse_command(process_options const& o, program_names const& names,
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

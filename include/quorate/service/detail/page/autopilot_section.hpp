@@ -16,9 +16,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What the status page shows of the autopilot and of spares. Pure.
 namespace quorate::inline v1::service {
 
@@ -152,7 +149,5 @@ inline html autopilot_label(autopilot_status const& pilot) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Draws a quorum system as SVG. A gate is a box around its seats and its inner gates. Lengths are
 /// CSS pixels. Pure.
 namespace quorate::inline v1::service {
@@ -235,7 +232,5 @@ private:
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

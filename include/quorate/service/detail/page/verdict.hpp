@@ -18,9 +18,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The status page's main statement, as plain text. Pure.
 namespace quorate::inline v1::service {
 
@@ -296,7 +293,5 @@ inline page_verdict admission_verdict(node_status const& status) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <quorate/types.hpp>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Collects the facts for membership/detail/failure_margin.hpp from a view. Pure. Sets are of
 /// slots of `quorum_view::voters`, unless a function says otherwise.
 namespace quorate::inline v1::service {
@@ -171,7 +168,5 @@ inline slot_set dispensable_voters(cluster_view const& view) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

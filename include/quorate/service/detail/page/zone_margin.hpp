@@ -13,9 +13,6 @@
 #include <string>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Which of its stored zones a cluster may lose, as plain text. Pure.
 namespace quorate::inline v1::service {
 
@@ -93,7 +90,5 @@ inline std::string current_zones_text(cluster_view const& view) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -20,9 +20,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The access file: who may use a port, and for what. Each line is one of
 ///
 ///     NAME RIGHT token TOKEN
@@ -184,7 +181,5 @@ inline failure read_access(std::string const& path, access_list& out) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

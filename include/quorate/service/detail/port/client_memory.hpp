@@ -12,9 +12,6 @@
 #include <quorate/service/detail/port/client_bytes.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The refusal of a request for which that memory does not suffice now.
@@ -109,7 +106,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -10,9 +10,6 @@
 #include <quorate/transports/detail/tcp_socket.hpp>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// A queue in which the clients' hosts take turns: each host gets one item in a round. A host that
@@ -45,7 +42,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -14,9 +14,6 @@
 #include <string_view>
 #include <system_error>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The path of a server's data directory, from any source (rule: slips-found-no-cluster).
 namespace quorate::inline v1::service {
 
@@ -72,7 +69,5 @@ inline flag_reader directory_into(std::string& out) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -30,9 +30,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// Adds the file `peers` of the data directory, if it exists, to `o.peers`. An operator who moves a
@@ -176,7 +173,5 @@ int process_main(int argc, char** argv, process_options& options, server_program
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

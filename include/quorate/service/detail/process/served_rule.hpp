@@ -20,9 +20,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What a server process does with `serve_options::rule`.
 namespace quorate::inline v1::service {
 
@@ -108,7 +105,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

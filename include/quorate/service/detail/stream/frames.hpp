@@ -19,9 +19,6 @@
 #include <string_view>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The frames of the binary stream between a client and a server (doc/formats/stream.md). Pure.
 namespace quorate::inline v1::service {
 
@@ -175,7 +172,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -9,9 +9,6 @@
 #include <quorate/service/detail/text/words.hpp>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// Finds the valid name that a mistyped one most likely means. It refers to the texts that it gets.
@@ -69,7 +66,5 @@ private:
 };
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

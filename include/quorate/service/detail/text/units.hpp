@@ -11,9 +11,6 @@
 #include <string>
 #include <string_view>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Durations and sizes as people write them. Pure.
 namespace quorate::inline v1::service {
 
@@ -132,7 +129,5 @@ struct amount_range {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

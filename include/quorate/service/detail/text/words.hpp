@@ -12,9 +12,6 @@
 #include <string_view>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// The upper case of an ASCII letter, whatever the locale is.
@@ -73,7 +70,5 @@ inline std::string in_quotes(std::string_view word) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -13,9 +13,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What is owed to an entry once it is committed (laws/logs.hpp says what a law is).
 namespace quorate::inline v1::testing::laws {
 
@@ -96,7 +93,5 @@ inline std::string read_is_fresh(std::uint64_t sees, std::uint64_t known_when_as
 }
 
 }  // namespace quorate::inline v1::testing::laws
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Which configuration decides, and what it owes the one before it (laws/logs.hpp says what a law
 /// is).
 namespace quorate::inline v1::testing::laws {
@@ -74,7 +71,5 @@ inline std::string change_is_due(change_facts const& is) {
 }
 
 }  // namespace quorate::inline v1::testing::laws
-
-#include <quorate/detail/pop.hpp>
 
 #endif

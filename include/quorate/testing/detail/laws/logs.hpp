@@ -11,9 +11,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// What logs owe one another. A law is a function over facts. The programs that run protocol cores
 /// ask it: the scripts, the exhaustive search, the fuzz target and the simulator. Its result says
 /// what is wrong, as the rest of a sentence that begins with the name of the node, or is empty.
@@ -89,7 +86,5 @@ std::string copy_is_true(std::vector<Entry> const& leader, std::vector<Entry> co
 }
 
 }  // namespace quorate::inline v1::testing::laws
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -15,9 +15,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The command line of a program that calls `serve_groups`. Pure.
 namespace quorate::inline v1::service {
 
@@ -222,7 +219,5 @@ inline bool is_listed(process_options const& o) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -16,9 +16,6 @@
 #include <utility>
 #include <vector>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 namespace quorate::inline v1::service {
 
 /// A link is up if it is up on each thread that has it. The first thread's addresses and reason
@@ -126,7 +123,5 @@ struct thread_handles {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -12,9 +12,6 @@
 #include <quorate/service/process/flags.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// The flags for the limits of a host and its catalog. Pure. The table refers to the options, which
 /// must outlive it.
 namespace quorate::inline v1::service {
@@ -132,7 +129,5 @@ std::string refuse_limits(host_options<Policies> const& o) {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

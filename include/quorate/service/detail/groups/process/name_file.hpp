@@ -11,9 +11,6 @@
 #include <quorate/service/detail/text/words.hpp>
 #include <string>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// A host's log keeps only a hash of `--name`. The file `name` has the text, for error messages
 /// alone, so it is not synced, and may be missing. The functions block.
 namespace quorate::inline v1::service {
@@ -43,7 +40,5 @@ namespace quorate::inline v1::service {
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -17,9 +17,6 @@
 #include <string_view>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// Reads the requests that only a host has. Errors: request_invalid, naming the field. Pure.
 namespace quorate::inline v1::service {
 
@@ -99,7 +96,5 @@ inline failure read_removal_request(std::string_view body, bool takes_force, rem
 }
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -18,9 +18,6 @@
 #include <string>
 #include <utility>
 
-// Hides macros of other libraries from this header.
-#include <quorate/detail/push.hpp>
-
 /// `Engine` is a `hosting::host_engine`, as in admin/make_host_handle.hpp.
 namespace quorate::inline v1::service {
 
@@ -100,7 +97,5 @@ extern template failure open_host_port(
 #endif
 
 }  // namespace quorate::inline v1::service
-
-#include <quorate/detail/pop.hpp>
 
 #endif
