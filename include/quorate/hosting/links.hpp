@@ -21,18 +21,20 @@
 #include <quorate/driver/detail/alarm.hpp>
 #include <quorate/driver/detail/context_link.hpp>
 #include <quorate/hosting/detail/catalog_peers.hpp>
+#include <quorate/hosting/detail/disk_watch.hpp>
 #include <quorate/hosting/detail/group_sessions.hpp>
 #include <quorate/hosting/detail/introduction.hpp>
 #include <quorate/hosting/detail/kept_hellos.hpp>
 #include <quorate/hosting/detail/link_budget.hpp>
 #include <quorate/hosting/detail/link_distances.hpp>
-#include <quorate/hosting/detail/link_listener.hpp>
 #include <quorate/hosting/detail/link_table.hpp>
-#include <quorate/hosting/detail/link_transport.hpp>
 #include <quorate/hosting/detail/peer_health.hpp>
 #include <quorate/hosting/detail/port_table.hpp>
+#include <quorate/hosting/detail/reached_limits.hpp>
+#include <quorate/hosting/detail/shared_port.hpp>
 #include <quorate/hosting/detail/snapshot_turns.hpp>
 #include <quorate/hosting/detail/sweep_queue.hpp>
+#include <quorate/hosting/detail/thread_team.hpp>
 #include <quorate/hosting/detail/tick_schedule.hpp>
 #include <quorate/hosting/detail/wake_budget.hpp>
 #include <quorate/hosting/detail/write_backlog.hpp>
@@ -40,6 +42,7 @@
 #include <quorate/machines/detail/time/contact_clock.hpp>
 #include <quorate/options_of.hpp>
 #include <quorate/transport.hpp>
+#include <quorate/types.hpp>
 #include <set>
 #include <string>
 #include <utility>
@@ -51,6 +54,51 @@
 #endif
 
 namespace quorate::inline v1::hosting {
+
+/// The transport of a host's links, and its options.
+template <class Policies>
+struct link_transport {
+    using type = typename Policies::transport;
+    static auto const& options(auto const& given, thread_share) { return given; }
+};
+template <allows_threads Policies>
+    requires can_share_port<typename Policies::transport>
+struct link_transport<Policies> {
+    using type = on_shared_port<typename Policies::transport>;
+    static typename type::options options(auto const& given, thread_share thread) {
+        return {given, thread.team ? thread.team->port : nullptr, thread.index};
+    }
+};
+
+/// The callbacks from `links` to its host. They run on the strand, and never inside a call from a
+/// node. Each may be empty.
+struct link_listener {
+    /// A hello has arrived for a group without a node. Returns true if the node is about to start:
+    /// the hello is then kept for it, until `links::forget`.
+    std::function<bool(group_id, bool is_invitation)> on_unknown_group;
+    /// Another host has reported whether it runs a replica of a group that runs here.
+    std::function<void(group_id, node_id, bool is_present)> on_presence;
+    /// `links::table()` has changed.
+    std::function<void()> on_change;
+    /// A link that a group needs has been down for five seconds. Called once per outage.
+    std::function<void(node_id, link const&)> on_long_down;
+    std::function<void(certificate_status const&)> on_certificate;
+    /// Polled at least once per heartbeat interval, for the pulses.
+    std::function<reached_limits()> limits;
+    /// Polled as often as `limits`.
+    std::function<disk_health()> disk{};
+    /// An introduction has arrived for a group with a node. The result counts only for a hello.
+    std::function<screening(group_id, node_id from, introduction const&, local_identity const& own)>
+        screen{};
+    /// Whether this host surely has no replica of the group, not even a stopped one.
+    std::function<bool(group_id)> lacks{};
+    /// Another host has called `links::send_to_host`.
+    std::function<void(node_id from, bytes_view)> on_host_message{};
+    /// Called at least once per heartbeat interval.
+    std::function<void()> on_tick{};
+    /// A second process claims the ID of a running host, and is ignored. Called once for its store.
+    std::function<void(peer_identity const&, link const& running)> on_duplicate{};
+};
 
 /// The one transport endpoint of a host, which carries the messages of all its groups. It does the
 /// I/O for `link_table` and each group's `group_sessions`. It also paces the *sweep*: the queue in

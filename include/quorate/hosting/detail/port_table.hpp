@@ -8,9 +8,9 @@
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
+#include <optional>
 #include <quorate/certificate_status.hpp>
 #include <quorate/hosting/detail/group_sessions.hpp>
-#include <quorate/hosting/detail/group_timers.hpp>
 #include <quorate/hosting/detail/link_budget.hpp>
 #include <quorate/time.hpp>
 #include <quorate/transport.hpp>
@@ -19,6 +19,45 @@
 #include <vector>
 
 namespace quorate::inline v1::hosting {
+
+/// When the awake groups of a host want their next timer batches. Asio's queue links the timers
+/// themselves, so each change there would touch a dozen other replicas. Nothing is removed early:
+/// the caller ignores the times that a group no longer wants. Pure.
+class group_timers {
+public:
+    struct entry {
+        instant at;
+        group_id group;
+    };
+
+    void add(entry e) {
+        heap_.push_back(e);
+        std::push_heap(heap_.begin(), heap_.end(), is_later{});
+    }
+    /// `instant::max()` if there is none.
+    instant first() const { return heap_.empty() ? instant::max() : heap_.front().at; }
+    /// Removes the earliest entry, if it is due.
+    std::optional<entry> take_due(instant now) {
+        if (heap_.empty() || now < first()) return std::nullopt;
+        std::pop_heap(heap_.begin(), heap_.end(), is_later{});
+        auto const due = heap_.back();
+        heap_.pop_back();
+        if (heap_.empty() && kept_entries_max < heap_.capacity()) heap_.shrink_to_fit();
+        return due;
+    }
+
+private:
+    static constexpr std::size_t kept_entries_max = 64;
+
+    /// The group breaks ties, so that the order does not depend on the standard library.
+    struct is_later {
+        bool operator()(entry const& a, entry const& b) const {
+            return a.at != b.at ? b.at < a.at : b.group < a.group;
+        }
+    };
+
+    std::vector<entry> heap_;
+};
 
 /// The state that a host's links keep for one node.
 struct group_port {

@@ -4,6 +4,7 @@
 #define QUORATE_RAW_DETAIL_PROTOCOL_HPP
 
 #include <algorithm>
+#include <cassert>
 #include <cstddef>
 #include <cstdint>
 #include <quorate/core/detail/contradiction_text.hpp>
@@ -11,22 +12,103 @@
 #include <quorate/core/detail/raft.hpp>
 #include <quorate/core/detail/rule_guard.hpp>
 #include <quorate/entropy.hpp>
+#include <quorate/log_stores/detail/memory_tail.hpp>
 #include <quorate/membership/detail/rule_check.hpp>
 #include <quorate/quorums/detail/is_shipped.hpp>
 #include <quorate/raw/detail/import.hpp>
-#include <quorate/raw/detail/load_meter.hpp>
+#include <quorate/raw/detail/key_index.hpp>
 #include <quorate/raw/detail/packet.hpp>
-#include <quorate/raw/detail/record_loader.hpp>
+#include <quorate/raw/detail/record.hpp>
 #include <quorate/raw/detail/record_log.hpp>
 #include <quorate/raw/detail/requests.hpp>
 #include <quorate/raw/options.hpp>
 #include <quorate/raw/recovery.hpp>
+#include <quorate/time.hpp>
 #include <span>
 #include <utility>
 #include <variant>
 #include <vector>
 
 namespace quorate::inline v1::raw {
+
+/// Gets old entries back from the caller's storage, one range of records at a time.
+class record_loader {
+public:
+    /// The entry for which a load runs; none if the loader is idle.
+    log_index wanted() const { return wanted_; }
+    std::uint64_t first_key() const { return first_key_; }
+    std::uint64_t last_key() const { return first_key_ + records_.size() - 1; }
+    instant deadline() const { return wanted_ ? ask_at_ : instant::max(); }
+    /// The entries of the last finished load. The log may have replaced some of them.
+    log_stores::memory_tail const& entries() const { return entries_; }
+
+    /// Precondition: a durable record in the range has the entry.
+    void begin(log_index wanted, key_index::range const& range, std::uint64_t durable_key) {
+        assert(range.first_key <= std::min(range.last_key, durable_key));
+        wanted_ = wanted;
+        first_key_ = range.first_key;
+        missing_ = std::min(range.last_key, durable_key) + 1 - first_key_;
+        records_.clear();
+        records_.resize(missing_);
+        ask_at_ = instant::min();
+    }
+    void ask_again_at(instant at) { ask_at_ = at; }
+    void cancel() { wanted_ = {}; }
+
+    /// Takes records in any order, and ignores those that it does not wait for. A key always has
+    /// the same record, so an answer to an earlier load is as good as a new one.
+    failure add(std::uint64_t key, bytes_view bytes, incarnation store) {
+        if (!wanted_ || key < first_key_ || last_key() < key || records_[key - first_key_].first)
+            return {};
+        record r;
+        if (auto bad = read_record(key, bytes, r)) return bad;
+        if (r.head.store != store.low) return bad_record(key, "belongs to another store");
+        records_[key - first_key_] = std::move(r.entries);
+        if (--missing_ != 0) return {};
+        wanted_ = {};
+        entries_.reset({}, records_.front().first - 1);
+        for (auto& run : records_)
+            if (run.count != 0 && run.first == next(entries_.last()))
+                entries_.append(std::move(run));
+        return {};
+    }
+
+private:
+    log_index wanted_;
+    std::uint64_t first_key_ = 0;
+    std::vector<entry_run> records_;  // by key; `first` is 0 until the record has come
+    std::size_t missing_ = 0;
+    instant ask_at_;
+    log_stores::memory_tail entries_{~std::uint64_t{0}};
+};
+
+/// Decides when a node frees its spare buffers. Under a steady load it never does, because it would
+/// allocate them again at once.
+class load_meter {
+public:
+    explicit load_meter(instant now) : period_end_{now} {}
+
+    /// Counts bytes that have passed through a buffer.
+    void add(std::uint64_t bytes) { bytes_ += bytes; }
+
+    /// True once for each period with less than a quarter of the peak load. Each such period halves
+    /// the peak, so the node retries a few times for buffers that were in use, and then stops.
+    bool take_quiet_period(instant now, duration election_timeout) {
+        if (now < period_end_) return false;
+        period_end_ = now + period_timeouts * election_timeout;
+        if (peak_ < bytes_) peak_ = bytes_;
+        bool const is_quiet = std::exchange(bytes_, 0) < peak_ / 4;
+        if (is_quiet) peak_ /= 2;
+        return is_quiet;
+    }
+
+private:
+    static constexpr int period_timeouts = 10;
+
+    instant period_end_;
+    std::uint64_t bytes_ = 0;  // in this period
+    std::uint64_t peak_ = 0;
+};
 
 /// The state with which a run begins. A store's UUID never comes from the caller's seed, or else a
 /// wiped node could get its old UUID, and vote twice (rule: node-is-its-store).

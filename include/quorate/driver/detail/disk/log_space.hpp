@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <quorate/driver/detail/calls/compaction_need.hpp>
 #include <quorate/driver/detail/disk/space_monitor.hpp>
-#include <quorate/driver/detail/disk/stuck_log.hpp>
 #include <quorate/log_store.hpp>
 #include <quorate/message.hpp>
 #include <quorate/node/status.hpp>
@@ -16,9 +15,32 @@
 #include <quorate/time.hpp>
 #include <quorate/types.hpp>
 #include <type_traits>
+#include <utility>
 #include <variant>
 
 namespace quorate::inline v1::driver {
+
+/// Notices that a log stays at its limit because no snapshot gets saved. A leader with such a log
+/// would reject writes forever, so it hands over (rule: stuck-snapshots-lose-their-turn).
+class stuck_log {
+public:
+    /// `progress` changes while the node applies, saves or compacts. The log is stuck once that has
+    /// not happened for `patience`, and until it has room. Returns true if `is_stuck` has changed.
+    bool update(bool is_at_limit, std::uint64_t progress, instant now, duration patience) {
+        auto const low_bits = static_cast<std::uint32_t>(progress);
+        bool const has_progress = std::exchange(progress_, low_bits) != low_bits;
+        if (!std::exchange(is_at_limit_, is_at_limit) || has_progress) since_ = now;
+        bool const is_stuck = is_at_limit && (is_stuck_ || patience <= now - since_);
+        return std::exchange(is_stuck_, is_stuck) != is_stuck;
+    }
+    bool is_stuck() const { return is_stuck_; }
+
+private:
+    instant since_{};
+    std::uint32_t progress_ = 0;
+    bool is_at_limit_ = false;
+    bool is_stuck_ = false;
+};
 
 /// Connects a replica's snapshots to the limit of its log, and to the free space of the log's disk.
 /// A store may have a limit or not. It may measure its own disk, or share its host's measurements.

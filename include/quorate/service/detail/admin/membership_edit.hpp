@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_DETAIL_ADMIN_MEMBERSHIP_EDIT_HPP
 
 #include <algorithm>
+#include <functional>
 #include <optional>
 #include <quorate/detail/concat.hpp>
 #include <quorate/driver/detail/members/member_edit.hpp>
@@ -12,10 +13,11 @@
 #include <quorate/hosting/preferred_leader.hpp>
 #include <quorate/known_types.hpp>
 #include <quorate/membership/report.hpp>
+#include <quorate/node/start.hpp>
+#include <quorate/piloting/detail/rule_follower.hpp>
 #include <quorate/service/detail/admin/cluster_words.hpp>
 #include <quorate/service/detail/admin/hints.hpp>
 #include <quorate/service/detail/admin/make_view.hpp>
-#include <quorate/service/detail/admin/program_rule.hpp>
 #include <quorate/service/detail/admin/program_versions.hpp>
 #include <quorate/service/detail/admin/system_text.hpp>
 #include <quorate/types.hpp>
@@ -25,6 +27,15 @@
 #include <vector>
 
 namespace quorate::inline v1::service {
+
+/// How a program chooses the quorum system for some voters. Either function may be empty, and
+/// neither throws.
+template <class Quorum>
+struct program_rule {
+    ruling::shared_rule<Quorum> rule{};  ///< the node's; `make_handle` sets it
+    /// For the command `rule` of a program without a rule; see `serve_options::first_quorum`.
+    std::function<piloting::rule_value<Quorum>(std::vector<first_member> const&)> first_quorum{};
+};
 
 /// `driver::member_edit` with the further commands of an operator.
 template <class Quorum>
