@@ -21,8 +21,10 @@ from repository import INCLUDE, code_of, header_texts, unique_anchor  # noqa: E4
 LISTED = supported.read()
 # The definition of a member class, such as `class steady::timer`. It follows the outer class.
 MEMBER_CLASS = re.compile(r"(?m)^(?:class|struct) (\w+::\w+)")
-# Citations of safety rules and test cases mean nothing in a summary.
-CITATION = re.compile(r" \((?:rule:|Z\d)[^)]*\)")
+# What only contributors can use: a safety rule, a test case, or an internal header.
+INTERNAL = r"(?:\brule:\s+[a-z]+(?:-[a-z]+)+|\bZ\d+[a-z]?(?:-Z\d+)?|[\w/]*\bdetail/[\w/]+\.hpp)"
+CITATION = re.compile(rf"\s+\({INTERNAL}(?:[,;]\s+{INTERNAL})*\)"
+                      rf"|(?<=\()(?:{INTERNAL}[,;]\s+)+|(?:[,;]\s+{INTERNAL})+(?=\))")
 ENGINES = "driver::engine", "hosting::host_engine"  # users instantiate them, and call no member
 SPECIAL_TITLES = {"constructor": "Constructors", "destructor": "Destructor"}
 
@@ -56,7 +58,7 @@ class Entry:
 
 
 def first_sentence(comment: str) -> str:
-    text = CITATION.sub("", " ".join(comment.split("\n\n")[0].split()))
+    text = " ".join(comment.split("\n\n")[0].split())
     return re.split(r"(?<=[.?])(?<!\.\.) ", text)[0]
 
 
@@ -93,14 +95,32 @@ def exists_to_fail(declaration: headers.Declaration) -> bool:
                              " ".join(declaration.comment.split())))
 
 
+def remove_citations(declarations: list[headers.Declaration]) -> None:
+    for declaration in declarations:
+        declaration.comment = CITATION.sub("", declaration.comment)
+        declaration.code = re.sub(rf"(?:\n *//)? \({INTERNAL}\)", "", declaration.code)
+        remove_citations(declaration.members)
+
+
 @functools.cache
 def named_declarations(path: str) -> list[tuple[str, headers.Declaration]]:
     """What a header declares, with each name as the list has it. The comment of a namespace has an
     empty name."""
     declarations = headers.read_header(INCLUDE / path)
     wording.reword(path, declarations)
+    remove_citations(declarations)
     return [("::".join([*d.space.split("::")[1:], name(d)]) if d.code else "", d)
             for d in declarations if not exists_to_fail(d)]
+
+
+def introduction_of(path: str) -> list[str]:
+    """The comments of a header's supported namespaces, or all comments if it has no names."""
+    if not LISTED[path].names:
+        comments = re.findall(r"(?m)(?:^///.*\n)+", header_texts()[path])
+        return [CITATION.sub("", re.sub(r"(?m)^/// ?", "", text)).strip() for text in comments]
+    spaces = {entry.declarations[0].space for entry in entries_of(path)}
+    return [d.comment for its_name, d in named_declarations(path)
+            if not its_name and any(f"{space}::".startswith(f"{d.space}::") for space in spaces)]
 
 
 def declarations_of(path: str, listed_name: str) -> list[headers.Declaration]:
@@ -172,7 +192,8 @@ def members_of(owner: Entry, lines: dict[str, str]) -> list[Entry]:
 def needs_heading(member: Entry) -> bool:
     if member.kind in (Kind.ENUMERATOR, Kind.REQUIREMENT):
         return False
-    return (member.kind == Kind.FUNCTION or bool(member.members or member.written) or
+    return (member.kind == Kind.FUNCTION or bool(member.members) or
+            bool(member.written and member.comment) or
             first_sentence(member.comment) != " ".join(member.comment.split()))
 
 

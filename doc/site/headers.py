@@ -11,6 +11,8 @@ CLOSING = {"(": ")", "[": "]", "{": "}"}
 OTHER = re.compile(r'//[^\n]*|/\*(?:.|\n)*?\*/|"(?:\\.|[^"\\\n])*"|\'(?:\\.|[^\'\\\n])+\'')
 SCOPE = re.compile(r"(?:inline )?namespace\b([\w: ]*)\{")
 RECORD = re.compile(r"\b(?:struct|class|union|enum)\b[^;={]*$")
+DECLARED_BEFORE = (r"^static_assert|^extern|^template\s*<>"
+                   r"|^(?!std::function<)[^(=]*\w(<.*>)?::[~\w]+\(")
 USUAL_MEMBER = r"= (default|delete)$|\boperator(=|==|<=>)\(|^~"
 
 
@@ -95,8 +97,7 @@ def read_declaration(text, begin):
 
 def is_worth_it(code, comment):
     """Neither what was declared before, nor what each type has and nothing is said of."""
-    return not re.search(r"^static_assert|^extern|^template\s*<>|^[^(=]*\w(<.*>)?::[~\w]+\(", code
-                         ) and (comment or not re.search(USUAL_MEMBER, code))
+    return not re.search(DECLARED_BEFORE, code) and (comment or not re.search(USUAL_MEMBER, code))
 
 
 def read_enumerators(text, space):
@@ -106,6 +107,8 @@ def read_enumerators(text, space):
             above.append(match[1])
             continue
         code, _, beside = line.partition("//")
+        if beside.startswith("/<") and not code.strip():
+            found[-1].comment += beside[2:]
         for name in re.findall(r"\b([a-z]\w*)(?:\s*=[^,]+)?\s*(?:,|$)", code.strip()):
             found.append(Declaration(space, "\n".join(above) or beside.strip("/< "), name))
             above = []

@@ -6,27 +6,46 @@ import functools
 import html
 import posixpath
 import re
+import sys
 from collections.abc import Iterator
 
 import api
 from repository import ROOT, blank
 
-# The headers whose pages are in the repository, besides those of the topic "Quorum systems".
-CENTRAL = [f"quorate/{name}.hpp" for name in (
-    "node", "node/options", "options", "node/policies", "state_machine", "raw_node", "client",
-    "quorum_system", "log_stores/wal_options", "transports/tcp_options", "threaded_node",
-    "snapshot_files", "log_store", "snapshot_store", "transport", "clock", "log_stores/database",
-    "log_stores/on_database")]
+# The headers whose pages are in the repository, besides the suites and the topic "Quorum systems".
+CENTRAL = {f"quorate/{name}.hpp" for name in """
+    admin_server admission autopilot backups/file backups/restore backups/restore_options
+    backups/stream backups/take catalog catalog_routes cataloging/options cataloging/status client
+    client_tls clock clocks/boottime clocks/manual clocks/steady cluster_time codec codecs/reader
+    codecs/writer context cow_map deadlines error_category failure host host_src hosting/group_set
+    hosting/options hosting/status json log_store log_stores/database log_stores/memory
+    log_stores/on_database log_stores/rocksdb log_stores/wal log_stores/wal_options machines/adapted
+    machines/session_table machines/sessions membership/report node node/autopilot_status
+    node/blocking_executor node/changes node/lost_quorum node/lost_quorum_report node/office
+    node/options node/policies node/position node/rehearsal node/retry node/session
+    node/session_window node/start node/status node/until observer observers/both observers/hints
+    observers/log observers/metrics observers/trace options parse_members piloting/options
+    quorum_system raw/options raw/recovery raw_node rule_policies serve serve_groups server
+    service/admin/options service/client/options service/groups/options service/json/options
+    service/machine/limits service/machine/options service/machine/watch_keys service/process/flags
+    service/process/options service/process/serve_options service/process/serve_policies service/src
+    sim/campaign sim/random sim/steady_load sim/subject since snapshot_files snapshot_store
+    snapshot_stores/files snapshot_stores/memory space state_machine testing/timed_machine
+    threaded_node transport transports/in_process transports/supplied transports/tcp
+    transports/tcp_options transports/tls transports/tls_options transports/tunnel turn_done types
+    user while_leading with_time with_tls
+    """.split()}
 NAME = r"(?<![\w:.])[A-Za-z_]\w*(?:::\w+)*"
 PIECE = re.compile(r"(?m)(?P<block>^ {4}.*$)|`(?P<code>[^`]*)`|(?P<signature>\bvoid\([^()]*\))"
-                   r"|(?<=\()rule: (?P<rule>[a-z-]+)|doc/(?P<page>[\w/]+\.md)"
+                   r"|doc/(?P<page>[\w/]+\.md(?:#[\w-]+)?)"
                    r"|(?P<header>[\w/]+\.hpp)|(?P<pattern>\b\w+_\*)"
                    r"|(?P<name>(?<![\w:.])[a-z]\w*(?:_|::)\w+(?:::\w+)*(?![\w*]))"
                    r"|<|\*(?![\w ]+\*)(?<!\w\*)")
 
 
 def is_committed(path: str) -> bool:
-    return path in CENTRAL or api.LISTED[path].topic == "Quorum systems"
+    return (path in CENTRAL or path.endswith("_suite.hpp") or
+            api.LISTED[path].topic == "Quorum systems")
 
 
 def page_of(path: str) -> str:
@@ -42,7 +61,9 @@ def target_of(path: str, anchor: str = "") -> str:
 
 def title_of(page: str) -> str:
     """The first heading of a page below doc/."""
-    return (ROOT / "doc" / page).read_text().partition("\n")[0].removeprefix("# ")
+    if not (path := ROOT / "doc" / page.partition("#")[0]).is_file():
+        sys.exit(f"a header's comment cites doc/{page}, which does not exist")
+    return path.read_text().partition("\n")[0].removeprefix("# ")
 
 
 @functools.cache
@@ -140,8 +161,6 @@ class Scope:
                     return f"`{text}`"
                 case "signature":
                     return self.code(text)
-                case "rule":
-                    return f"safety rule [{text}](../contributing/rules.md#{text})"
                 case "page":
                     return f"[{title_of(text)}](../{text})"
                 case "header":

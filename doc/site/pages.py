@@ -18,6 +18,7 @@ ORPHAN = "---\norphan: true\n---\n"
 CODE = re.compile(r"(?m)(^ *```(?:.*\n)*?^ *```$|(?<=\n\n)(?: {4}.*\n)+)")
 LINK = re.compile(r"(?P<text>!?\[(?:[^\[\]]|\[[^\]]*\])*\])"
                   r"\((?P<target>[^)#:\s]+)(?P<anchor>#[^)\s]+)?\)")
+FILE_NAME = re.compile(r"\[[\w./]+\.md(#[\w-]+)?\]")
 FROM = re.compile(r"(?m)^(?P<indent> *)<!-- from (?P<source>\S+) -->\n+"
                   r"(?P<code> *```(?:.*\n)*?^ *```)$")
 # An entry of the glossary. In the book each word is a heading, so a search finds it first.
@@ -41,7 +42,7 @@ class Book:
         for name, text in reference.pages().items():
             path = repository.REFERENCE / name
             self.places[path] = f"reference/{name}"
-            self.generated[path] = text if name == reference.INDEX else ORPHAN + text
+            self.generated[path] = text
         for header in reference.paths_with_pages():
             self.places[repository.INCLUDE / header] = f"reference/{links.page_of(header)}"
 
@@ -70,7 +71,7 @@ class Book:
         def turn_link(link):
             path = pathlib.Path(os.path.normpath(origin.parent / link["target"]))
             text = link["text"]
-            if text == f"[{link['target']}]" and path.suffix == ".md":  # pages have titles here
+            if FILE_NAME.fullmatch(text) and path.suffix == ".md":  # pages have titles here
                 text = f"[{path.read_text().splitlines()[0].lstrip('# ')}]"
             return self.lead(text, path, page, link["anchor"] or "")
 
@@ -95,13 +96,14 @@ def navigation():
 def make(to):
     """Writes all pages, and gives the files that they lead to."""
     book = Book(to)
-    made = {}
+    made, toctrees = {}, "".join(navigation())
     for path, page in book.places.items():
         if path.suffix in (".svg", ".png"):
             made[page] = DARK.sub(b"", path.read_bytes())
         elif path.suffix == ".md":
-            made[page] = book.turn(path).encode()
-    made["index.md"] += "".join(navigation()).encode()
+            is_listed = page == "index.md" or f"<{page.removesuffix('.md')}>" in toctrees
+            made[page] = (("" if is_listed else ORPHAN) + book.turn(path)).encode()
+    made["index.md"] += toctrees.encode()
     for page, content in made.items():
         path = to / page
         path.parent.mkdir(parents=True, exist_ok=True)

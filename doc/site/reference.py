@@ -1,7 +1,8 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Writes the pages of doc/reference/: one for each header that has names in
-test/tools/public_names.txt, and an index. The site has all, and the repository the central ones."""
+test/tools/public_names.txt, and an index. The site has all, and the repository those that the
+guides use."""
 import itertools
 import re
 from collections.abc import Iterable, Iterator
@@ -23,7 +24,8 @@ UNITS = {r"(\d+)U?": r"\1", r"(?:std::size_t\{)?(\d+)[U}] << 20U": r"\1 MiB",
 
 
 def paths_with_pages() -> list[str]:
-    return [header.path for header in api.LISTED.values() if header.names]
+    return [header.path for header in api.LISTED.values()
+            if header.names or is_committed(header.path)]
 
 
 def row(*cells: str) -> str:
@@ -86,7 +88,7 @@ def paragraphs_of(comment: str) -> list[str]:
 def labeled(paragraphs: list[str], scope: Scope) -> str:
     text = scope.prose("\n\n".join(paragraphs))
     text = re.sub(rf"(?:^|(?<=\n\n))({LABEL})\b(?!,\s+errors|\s+and\b)", r"**\1**", text)
-    return re.sub(r"\*\*(Errors|Further\s+errors)\*\*", r"[\g<0>](../errors.md)", text)
+    return re.sub(r"\*\*(Errors|Further\s+errors)\*\*", r"[\g<0>](errors.md)", text)
 
 
 def contract(comment: str, scope: Scope) -> Iterator[str]:
@@ -113,7 +115,8 @@ def section(entry: Entry, outer: Scope) -> Iterator[str]:
     """The blocks of an entry, and then those of its members."""
     scope = outer.inside(entry)
     yield f"{'#' * (len(scope.entries) + 1)} {entry.title}"
-    yield written_of(entry, scope)
+    if not " ".join(entry.comment.split()).startswith(entry.written):
+        yield written_of(entry, scope)
     groups: list[list[Declaration]] = []  # an overload without a comment shares the previous one
     for declaration in entry.declarations:
         if declaration.comment or not groups:
@@ -138,7 +141,7 @@ def page(path: str) -> str:
     blocks = [f"# {path.removeprefix('quorate/')}", NOTE,
               f"`#include <{path}>` · [Source](../../include/{path}) · "
               f"[Reference](../reference.md) · [Index]({INDEX})",
-              *(scope.prose(d.comment) for name, d in api.named_declarations(path) if not name)]
+              *map(scope.prose, api.introduction_of(path))]
     if len(entries) > 2:
         blocks.append(table(["Name", "Description"], (
             [f"[`{entry.name}`](#{entry.anchor})", summary_of(entry, scope)] for entry in entries)))

@@ -9,7 +9,8 @@ import sys
 
 from headers import Declaration
 
-LIST = pathlib.Path(__file__).with_name("wording.txt")
+LIST = pathlib.Path(__file__).resolve().with_name("wording.txt")
+NOT_LINTED = set((LIST.parents[2] / "test/tools/not_linted.txt").read_text().splitlines())
 
 
 @dataclasses.dataclass
@@ -41,7 +42,8 @@ REPLACEMENTS = read()
 
 def reword(path: str, declarations: list[Declaration]) -> None:
     """Changes the comments of these declarations of a header, and those of their members."""
-    replacements = [each for each in REPLACEMENTS if fnmatch.fnmatch(path, each.headers)]
+    replacements = [each for each in REPLACEMENTS
+                    if f"include/{path}" in NOT_LINTED and fnmatch.fnmatch(path, each.headers)]
     for declaration in declarations if replacements else ():
         for each in replacements:
             if each.old in " ".join(declaration.comment.split()):
@@ -53,5 +55,5 @@ def reword(path: str, declarations: list[Declaration]) -> None:
 
 def unused() -> list[str]:
     """Call it after the headers have been read."""
-    return [f"{LIST.name}: no comment of {each.headers} has this passage; correct or remove it: "
-            f"{each.old}" for each in REPLACEMENTS if not each.is_used]
+    return [f"{LIST.name}: no comment of {each.headers} has this passage, or CI lints that header; "
+            f"correct or remove it: {each.old}" for each in REPLACEMENTS if not each.is_used]

@@ -46,7 +46,7 @@ namespace quorate::inline v1 {
 /// It needs Boost.JSON: link `quorate::service`, or include <boost/json/src.hpp> in one file.
 class admin_server {
 public:
-    /// Reads the files that the options name, and listens. Blocks for that.
+    /// Reads the files that the options name, and listens. The call blocks meanwhile.
     ///
     /// Throws boost::system::system_error, whose text names what is wrong: address_invalid,
     /// address_in_use, certificate_invalid, or option_invalid (the access file cannot be used, or
@@ -56,13 +56,13 @@ public:
         if (auto const bad = open(n, std::move(options)))
             boost::throw_exception(boost::system::system_error{bad.code, bad.text});
     }
-    /// The same without an exception. After an error in `why_not`, the server is closed.
+    /// Does not throw. After an error in `why_not`, the server is closed.
     template <class Machine, class Policies>
     admin_server(node<Machine, Policies>& n, admin_options options, failure& why_not) {
         why_not = open(n, std::move(options));
     }
-    /// The same two for a host and all its groups (doc/admin_http.md). The host takes the place
-    /// of the node in the rules above. Construct the server before `async_open`.
+    /// These two serve a host and all its groups (doc/reference/admin_http.md). The host takes the
+    /// place of the node in the rules above. Construct the server before `async_open`.
     template <class Machine, class Policies>
     explicit admin_server(host<Machine, Policies>& h, admin_options options = {}) {
         if (auto const bad = open(h, std::move(options)))
@@ -76,12 +76,12 @@ public:
     admin_server& operator=(admin_server const&) = delete;
     ~admin_server() { close(); }
 
-    /// Where it listens, with the port that the system chose for port 0.
+    /// Returns the address on which it listens, with the port that the system chose for port 0.
     std::string const& local_address() const { return port_.address; }
 
-    /// Reads the access file and the files of TLS again, and blocks for that. Connections and
-    /// downloads whose right is gone are closed. The outcome is logged. What cannot be read
-    /// stays valid as it was, and the result names the file: option_invalid, certificate_invalid.
+    /// Reads the access file and the files of TLS again, and blocks meanwhile. Connections and
+    /// downloads whose right is gone are closed. The outcome is logged. What cannot be read stays
+    /// valid as it was, and the result names the file: option_invalid, certificate_invalid.
     failure reload() { return port_.reload ? port_.reload(service::port_files::all) : failure{}; }
 
     /// Closes the port and its connections, in the background. A change that was begun continues.

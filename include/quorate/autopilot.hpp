@@ -24,8 +24,8 @@
 namespace quorate::inline v1 {
 
 /// Lets a cluster repair itself (doc/autopilot.md). While its node leads, it readmits members that
-/// lost their disks, gives the places of dead voters to spares, and admits new servers as spares.
-/// Give one to every node of the cluster:
+/// lost their disks, replaces dead voters by spares, and admits new servers as spares. Give one to
+/// every node of the cluster:
 ///
 ///     quorate::autopilot pilot{node, {.zone = "east"}};
 ///     co_await pilot.async_start(members, token);
@@ -40,9 +40,9 @@ public:
     using quorum = typename Node::quorum;
     using default_token = typename Node::default_token;
 
-    /// Construct it before the node starts, so that peers learn the zone, and a new cluster gets
-    /// `levels::with_zones`. If `validate(options)` fails, the autopilot never acts, and both its
-    /// status and `async_start` report the error.
+    /// Attaches an autopilot to a node. Construct it before the node starts, so that peers learn
+    /// the zone, and a new cluster gets `levels::with_zones`. If `validate(options)` fails, the
+    /// autopilot never acts, and both its status and `async_start` report the error.
     explicit autopilot(Node& node, autopilot_options options = {})
         : node_{node}, invalid_{validate(options)} {
         if (!invalid_ && !options.zone.empty()) invalid_ = node.announce_zone(options.zone);
@@ -52,8 +52,8 @@ public:
     }
     autopilot(autopilot const&) = delete;
     autopilot& operator=(autopilot const&) = delete;
-    /// The node goes on without an autopilot. A change in progress continues. An empty node stops
-    /// looking for its cluster until it has an autopilot again.
+    /// Detaches the autopilot from its node, which keeps running. A change in progress continues.
+    /// An empty node stops looking for its cluster until it has an autopilot again.
     ~autopilot() { shell_->stop(); }
 
     /// Starts the node, in place of `async_bootstrap`, `async_join` and `async_open`. Every server
@@ -61,14 +61,14 @@ public:
     ///
     /// - A server with data opens it.
     /// - A restored or recovered server first asks the listed ones, and loads its state only once
-    ///   it may found a cluster (doc/backup_howto.md). If the load fails, the node stops.
+    ///   it may create a cluster (doc/backup_howto.md). If the load fails, the node stops.
     /// - An empty server asks the listed ones for their cluster, and waits to be admitted.
     /// - If all listed servers answer and stay empty for `stable_after`, the voter with the lowest
-    ///   ID that is no witness bootstraps the cluster. Those that are no spares decide, by
+    ///   ID that is not a witness bootstraps the cluster. All except the spares vote, under
     ///   `node_options::rule` or else as a majority.
     ///
     /// Completes when the node listens, which may be before it belongs to a cluster. Signature,
-    /// errors and cancellation as `node::async_bootstrap`. The node must be alive for this call.
+    /// errors and cancellation as `node::async_start`. The node must be alive for this call.
     template <class Token = default_token>
         requires(!std::convertible_to<Token, quorum>)
     auto async_start(std::vector<first_member> members, Token&& token = default_token()) {
@@ -76,13 +76,14 @@ public:
         return start(std::move(members), std::move(all), {.follows_rule = true},
                      std::forward<Token>(token));
     }
-    /// The same with the quorum system for a new cluster.
+    /// Also takes the quorum system for a new cluster.
     template <class Token = default_token>
     auto async_start(std::vector<first_member> members, quorum q, Token&& token = default_token()) {
         return start(std::move(members), std::move(q), {}, std::forward<Token>(token));
     }
 
-    /// What it sees and plans, as of its last tick. `node_status::autopilot` has the same.
+    /// Returns what the autopilot sees and plans, as of its last tick. `node_status::autopilot` has
+    /// the same.
     autopilot_status status() const { return shell_->status(); }
 
 private:

@@ -54,9 +54,9 @@ public:
     using executor_type = typename Policies::executor;
     using default_token = driver::token_or_none<executor_type>;
 
-    /// If `validate(options)` fails, or the host's quorum type cannot express a majority, the
-    /// host's `async_open` fails with option_invalid. If the host was opened before, every call
-    /// fails with already_running.
+    /// Attaches a catalog to a host that is not open yet. If `validate(options)` fails, or the
+    /// host's quorum type cannot express a majority, the host's `async_open` fails with
+    /// option_invalid. If the host was opened before, every call fails with already_running.
     template <class Machine>
     explicit catalog(host<Machine, Policies>& h, catalog_options options = {})
         : executor_{h.get_executor()},
@@ -87,8 +87,9 @@ public:
         return call<Token>(token,
                            {.what = verb::destroy, .groups = groups.ranges(), .waits = true});
     }
-    /// Lets the autopilot add or remove voters, until those of the groups that exist and decide by
-    /// a majority have exactly this many, from 1 to 9. With 0, they have at least the default.
+    /// Lets the autopilot add or remove voters, until those of the groups that exist and use
+    /// majority quorums have exactly this many, from 1 to 9. With 0, they have at least the
+    /// default.
     template <class Token = default_token>
     auto async_set_replicas(group_set const& groups, std::uint32_t replicas,
                             Token&& token = default_token()) {
@@ -106,10 +107,11 @@ public:
     auto async_pause(bool is_paused, Token&& token = default_token()) {
         return call<Token>(token, {.what = is_paused ? verb::pause : verb::resume});
     }
-    /// After a restore or a recovery of these groups on that host: its copies replace the groups
-    /// that the catalog knows under these numbers, whose replicas are deleted. Errors:
-    /// node_not_found, wrong_group (it has none of them), configuration_invalid (a group that would
-    /// be deleted may have a quorum on hosts that are not gone, or the copy cannot elect a leader).
+    /// Chooses a host's copies of these groups, after a restore or a recovery on that host. They
+    /// replace the groups that the catalog knows under these numbers, whose replicas are deleted.
+    /// Errors: node_not_found, wrong_group (it has none of them), configuration_invalid (a group
+    /// that would be deleted may have a quorum on hosts that are not gone, or the copy cannot elect
+    /// a leader).
     template <class Token = default_token>
     auto async_choose_copy(group_set const& groups, node_id on, Token&& token = default_token()) {
         return call<Token>(token,
@@ -145,14 +147,14 @@ public:
         r.bytes = std::move(backup);
         return call<Token>(token, std::move(r));
     }
-    /// Gives the catalog's records, without the data of any group. Signature:
-    /// void(error_code, std::vector<std::byte>).
+    /// Returns the catalog's records, without the data of any group. Signature: void(error_code,
+    /// std::vector<std::byte>).
     template <class Token = default_token>
     auto async_backup(Token&& token = default_token()) {
         return call<Token>(
             token, {verb::backup}, +[](reply& r) { return std::move(r.backup); });
     }
-    /// Gives the groups that are live. Signature: void(error_code, group_set).
+    /// Returns the groups that are live. Signature: void(error_code, group_set).
     template <class Token = default_token>
     auto async_groups(Token&& token = default_token()) {
         return call<Token>(
@@ -163,8 +165,8 @@ public:
             });
     }
     /// Finds another host that runs a replica of the group, within an election timeout. It asks the
-    /// hosts, so it needs no quorum of the catalog. Signature: void(error_code, node_id), with none
-    /// if no host that responds has one.
+    /// hosts, so it needs no quorum of the catalog. Signature: void(error_code, node_id), with 0 if
+    /// no host that responds has one.
     template <class Token = default_token>
     auto async_locate(group_id group, Token&& token = default_token()) {
         return call<Token>(
@@ -172,9 +174,10 @@ public:
             +[](reply& r) { return r.host; });
     }
 
-    /// What the catalog's leader last told this host, usually within the last election timeout.
+    /// Returns what the catalog's leader last reported to this host, usually within the last
+    /// election timeout.
     catalog_status status() const { return handle_.status(); }
-    /// For the ports that serve the host.
+    /// For the library only.
     cataloging::catalog_handle const& handle() const { return handle_; }
 
 private:

@@ -17,7 +17,8 @@ namespace quorate::inline v1 {
 
 /// The value for `server_options::catalog` or `admin_options::catalog`. It gives a host's port the
 /// routes below /v1/catalog, the catalog's metrics and status page, and redirects for the groups
-/// that the host lacks (doc/admin_http.md). `quoratectl` needs these routes to use the catalog.
+/// that the host lacks (doc/reference/admin_http.md). `quoratectl` needs these routes to use the
+/// catalog.
 ///
 ///     quorate::server server{host, {.catalog = quorate::catalog_routes(catalog)}};
 ///
@@ -32,7 +33,7 @@ inline std::shared_ptr<service::catalog_opener const> catalog_routes(
     return std::make_shared<service::catalog_opener>(
         service::catalog_opener{std::move(open), service::link_descriptors(cataloging::hosts_max)});
 }
-/// The same for a `quorate::catalog`.
+/// Takes a `quorate::catalog`.
 template <class Catalog>
 std::shared_ptr<service::catalog_opener const> catalog_routes(Catalog const& of) {
     return quorate::catalog_routes(of.handle());

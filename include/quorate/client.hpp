@@ -48,9 +48,10 @@ namespace quorate::inline v1 {
 ///     quorate::client<stock> shop{executor, {.servers = {"a:7379", "b:7379"}}};
 ///     bool const ok = co_await shop.async_propose(take, use_awaitable);
 ///
-/// It finds the other members, follows the leader, gets past dead and hung servers, and repeats
-/// requests until their deadline. `M` needs only the declarations of
-/// service/detail/machine/interface.hpp.
+/// It finds the other members, follows the leader, skips dead and hung servers, and repeats
+/// requests until their deadline. `M` may be the state machine, or a struct that only declares its
+/// `command`, `apply`, `query`, `answer` and, if it has one, `result`
+/// (service/detail/machine/interface.hpp).
 ///
 /// With QUORATE_SEPARATE_CLIENT, one file compiles the protocol and the connections
 /// (client_src.hpp).
@@ -61,8 +62,9 @@ namespace quorate::inline v1 {
 ///
 /// Every `async_` function takes a completion token. Its handler is called exactly once, also if
 /// the client is destroyed; on its associated executor (default: the client's), and never inside
-/// the initiating call. If the context is destroyed first, handlers are destroyed uncalled. A value
-/// beside an error is default-constructed, and `message_of` has a line that explains the error.
+/// the initiating call. If the context is destroyed first, handlers are destroyed uncalled. After
+/// an error, the handler's other argument is default-constructed, and `message_of` returns a line
+/// that explains the error.
 ///
 /// Errors of every call: timed_out, cancelled, queue_full (`client_options::calls_max`),
 /// not_running (the client is closed), not_authenticated, access_denied, certificate_invalid,
@@ -75,13 +77,13 @@ class client {
 
 public:
     using command = typename M::command;
-    /// Of a `command` whose alternative is not known at compile time.
+    /// The result of proposing a `command` whose alternative is known only at run time.
     using result = proposal_result<M>;
-    /// The type of the answer to one of the queries of `M`.
+    /// The type of the answer to a query.
     template <class Query>
     using answer = typename service::answer_type<M, Query>::type;
     using executor_type = boost::asio::any_io_executor;
-    /// Any std::chrono duration. More than a year counts as a year.
+    /// The timeout of a call, as any `std::chrono` duration. More than a year counts as a year.
     using time_limit = retries::time_limit;
 
     /// Throws boost::system::system_error, whose text names what is wrong: option_invalid,
@@ -93,7 +95,7 @@ public:
         auto const why = driver::as_error_code(bad.code, bad.text);
         boost::throw_exception(boost::system::system_error{why});
     }
-    /// The same without an exception. After an error in `why_not`, every call fails with it.
+    /// Does not throw. After an error in `why_not`, every call fails with it.
     client(executor_type const& executor, client_options const& options, failure& why_not)
         : engine_{
               service::client_engine::make(executor, options, service::interface_of<M>, why_not)} {}
@@ -102,7 +104,7 @@ public:
     client(client const&) = delete;
     client& operator=(client const&) = delete;
     client& operator=(client&&) = delete;
-    /// Closes the client in the background, as `async_close` does.
+    /// Closes the client in the background. It has the effect of `async_close`.
     ~client() {
         if (engine_) engine_->release(handle_);
     }
@@ -145,7 +147,7 @@ public:
         return async_propose(c, engine_->default_timeout(), std::forward<Token>(token));
     }
 
-    /// The same for one alternative of `command`, if `M` declares an `apply` for each.
+    /// Proposes one alternative of `command`, if `M` declares an `apply` for each.
     ///
     /// Completes with the type that this `apply` returns. Signature: void(error_code,
     /// proposal_result<M, Command>), or void(error_code) if that is void.
@@ -160,8 +162,9 @@ public:
         return async_propose(std::move(c), engine_->default_timeout(), std::forward<Token>(token));
     }
 
-    /// Asks one of the queries of `M`, linearizably: the answer reflects every write that was
-    /// acknowledged to anyone before this call. It does not wait for this client's pending writes.
+    /// Runs one of the queries of `M`. By default, the read is linearizable. The answer reflects
+    /// every write that was acknowledged to anyone before this call. It does not wait for this
+    /// client's pending writes.
     ///
     /// Completes with the answer, or at the deadline. Signature: void(error_code, Answer). Further
     /// errors: machine_failed (the query threw), command_too_large, request_invalid (the server
@@ -176,8 +179,9 @@ public:
         return read(std::move(query), {}, engine_->default_timeout(), std::forward<Token>(token));
     }
 
-    /// The same on a state that includes a position, such as `seen()` of any client. The server
-    /// asks no leader. Further errors: wrong_cluster, position_unknown.
+    /// A monotonic read: it uses a state that includes a given position, such as `seen()` of any
+    /// client. The server does not contact the leader. Further errors: wrong_cluster,
+    /// position_unknown.
     template <service::query_of<M> Query, class Token>
     auto async_read(Query query, at_least state, time_limit timeout, Token&& token) {
         return read(std::move(query), {service::read_mode::kind::at_least, state.seen}, timeout,
@@ -189,8 +193,8 @@ public:
                           std::forward<Token>(token));
     }
 
-    /// The same on a state that has every write that was acknowledged longer ago than the age,
-    /// which is rounded down to milliseconds.
+    /// A read with bounded staleness: it sees every write that was acknowledged longer ago than the
+    /// given age, which is rounded down to milliseconds.
     template <service::query_of<M> Query, class Token>
     auto async_read(Query query, within state, time_limit timeout, Token&& token) {
         auto const age = std::chrono::floor<std::chrono::milliseconds>(state.age).count();

@@ -38,7 +38,7 @@ struct client_tls : service::any_client_tls {
         interactive,
     };
 
-    /// Reads the files, which are in PEM, and blocks for that. The constructor of the client
+    /// Reads the files, which are in PEM, and blocks meanwhile. The constructor of the client
     /// reports what is wrong with them. Without `authorities`, those of the system are trusted.
     /// `certificate` and `key` are for servers that ask their clients for a certificate.
     explicit client_tls(std::string authorities = {}, std::string certificate = {},

@@ -8,8 +8,9 @@
 
 namespace quorate::inline v1 {
 
-/// What `apply(Command, context const&)` is told about its command. It is the same on all replicas,
-/// so it may become part of the state. Later versions of quorate may append fields.
+/// What `apply` may take besides its command: the place in the log, the cluster's release, and the
+/// time. It is the same on all replicas, so it may become part of the state. Later versions of
+/// quorate may append fields.
 struct context {
     entry_place place;     ///< of the command in the log
     unsigned release = 1;  ///< of the cluster at that place (quorate::release)

@@ -12,7 +12,8 @@ namespace quorate::inline v1 {
 /// `make_error_code`. This header does without Boost.System, so that the core can name a reason and
 /// stays cheap to include.
 ///
-/// Peers send these numbers, so new values go last. doc/errors.md is generated from the comments.
+/// Peers send these numbers, so new values go last. doc/reference/errors.md is generated from the
+/// comments.
 enum class errc : std::uint8_t {
     ok = 0,
     /// No leader is known. Wait for `until::leader_known`, or use another node if

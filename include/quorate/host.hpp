@@ -55,22 +55,23 @@ public:
     /// The `transport` policy of a node that uses this host's links; see `transport_for`.
     using shared_transport = transports::shared<hosting::links<Policies>>;
 
-    /// Makes an idle host, which opens nothing before `async_open`. It accepts every group, and
+    /// Creates an idle host, which opens nothing before `async_open`. It accepts every group, and
     /// their state machines are default-constructed.
     host(executor_type const& executor, options o)
         requires requires { Machine{}; }
         : host{executor, std::move(o), [](group_id) { return Machine{}; }} {}
 
-    /// The same with state machines from `make(group)`, which returns none to decline the group.
-    /// It is called on the host's strand when a replica starts, and again for each snapshot that
-    /// is loaded, also on trial after a save, and for an upgrade. Those calls come on the replica's
-    /// other executors, possibly several at a time. If it throws, the trial is skipped, or that
-    /// replica fails with machine_failed. What it refers to must live until the host has stopped.
+    /// Gets its state machines from `make(group)`, which returns `std::nullopt` to decline the
+    /// group. It is called on the host's strand when a replica starts, and again for each snapshot
+    /// that is loaded, also on trial after a save, and for an upgrade. Those calls are made on the
+    /// replica's other executors, possibly several at a time. If it throws, the trial is skipped,
+    /// or that replica fails with machine_failed. What it refers to must live until the host has
+    /// stopped.
     host(executor_type const& executor, options o, hosting::machine_maker<Machine> make)
         : engine_{engine_type::make(executor, std::move(o), replica::maker(std::move(make)))} {}
 
-    /// The same with `make(replica_info const&)`, which also gets a directory for a durable
-    /// machine. For such a machine it is called only when a replica starts.
+    /// Gets its state machines from `make(replica_info const&)`, which also gets a directory for a
+    /// durable machine. For such a machine it is called only when a replica starts.
     template <class Make>
         requires(!std::invocable<Make&, group_id> && std::invocable<Make&, replica_info const&>)
     host(executor_type const& executor, options o, Make make)
@@ -101,10 +102,10 @@ public:
         return call<Token>(token, [](engine_type& e, operation op) { e.open(std::move(op)); });
     }
 
-    /// Creates a group on these hosts, of which this must be one. A majority of them decides. The
-    /// other hosts need no call, but all must be up. If no member has a priority, `spread_leader`
-    /// chooses the preferred leader. Set `first_member::witness` for each host that is a witness.
-    /// This host must not be one, unless it has a replica of the group already.
+    /// Creates a group on these hosts, of which this must be one. The group uses majority quorums.
+    /// The other hosts need no call, but all must be up. If no member has a priority,
+    /// `spread_leader` chooses the preferred leader. Set `first_member::witness` for each host that
+    /// is a witness. This host must not be one, unless it has a replica of the group already.
     ///
     /// The call may be repeated, here or at another member, and then resumes a creation that a
     /// crash has interrupted. It also restarts a replica whose node has stopped. If this host has
@@ -165,7 +166,7 @@ public:
                              std::forward<Token>(token));
     }
 
-    /// The same for any quorum system. In `alone`, this host must be the only member.
+    /// Deletes a group with any quorum system. In `alone`, this host must be the only member.
     template <class Token = default_token>
     auto async_destroy(group_id group, quorum alone, Token&& token = default_token()) {
         return call<Token>(token,
@@ -186,8 +187,8 @@ public:
                            [group](engine_type& e, operation op) { e.drop(group, std::move(op)); });
     }
 
-    /// Stops the host. Its leaders first hand over, for `forward_timeout` at most. Then the links
-    /// close and all nodes stop.
+    /// Stops the host. Its leaders first transfer their leadership, for `forward_timeout` at most.
+    /// Then the links close and all nodes stop.
     ///
     /// Completes when the log is closed. Errors: not_running (it had stopped), store_* (the log has
     /// failed meanwhile). Cancellation: none.
@@ -205,22 +206,23 @@ public:
         });
     }
 
-    /// The node of this host's replica; null if there is none, or if it is still starting. The
-    /// pointer may outlive the replica and the host: its calls then fail with not_running.
+    /// Returns the node of this host's replica, or null if there is none, or if it is still
+    /// starting. The pointer may outlive the replica and the host: its calls then fail with
+    /// not_running.
     std::shared_ptr<node_type> find(group_id group) const {
         return engine_->template find<Machine>(group);
     }
-    /// The groups of which this host has a replica, in ascending order.
+    /// Returns the groups of which this host has a replica, in ascending order.
     std::vector<group_id> groups() const { return engine_->board().groups(); }
     /// Reads the status of every node, in time linear in their number. It wakes no group, and does
     /// not wait for the strand.
     host_status status() const { return engine_->status(); }
-    /// Where other hosts reach this one; empty before it listens.
+    /// Returns the address at which other hosts reach this one. It is empty until the host listens.
     std::string local_address() const { return engine_->board().address(); }
 
-    /// The transport options for a `node` with a log of its own, for a state that is too large for
-    /// the shared log. Its policies name `shared_transport`, and it has the id and the executor of
-    /// this host. Start it after `async_open`, and let `make` decline its group.
+    /// Returns the transport options for a `node` with a log of its own, for a state that is too
+    /// large for the shared log. Its policies name `shared_transport`, and it has the id and the
+    /// executor of this host. Start it after `async_open`, and let `make` decline its group.
     ///
     /// With QUORATE_SEPARATE_HOST, include hosting/links.hpp where those policies are defined.
     typename shared_transport::options transport_for(group_id group) const {

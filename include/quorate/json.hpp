@@ -43,7 +43,7 @@ consteval bool check_json() {
     else return check_codec<T>();
 }
 
-/// Writes a value as JSON, in one line of UTF-8 without a line end.
+/// Formats a value as one line of UTF-8 JSON, without a trailing newline.
 template <class T>
 std::string to_json(T const& value, json_integers integers = json_integers::numbers) {
     static_assert(check_json<T>());
@@ -52,7 +52,7 @@ std::string to_json(T const& value, json_integers integers = json_integers::numb
     else return {};
 }
 
-/// Reads a value from a text that is exactly one JSON value in UTF-8. On failure, `value` is
+/// Parses a value from UTF-8 text that contains exactly one JSON value. On failure, `value` is
 /// unchanged.
 ///
 /// Errors: request_invalid, or request_too_large beyond `limits`. The failure's text is one line

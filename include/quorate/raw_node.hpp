@@ -64,12 +64,12 @@ template <class Io>
 concept raw_io = raw::sends<Io> && raw::stores<Io> && raw::loads<Io> && raw::applies<Io> &&
                  raw::completes<Io> && (raw::with_snapshots<Io> || raw::without_snapshots<Io>);
 
-/// One Raft node for a program that has its own event loop, network and storage (doc/raw_node.md).
+/// One Raft node for a program with its own event loop (doc/raw_node.md), network and storage.
 ///
-/// Give it inputs in any order, and then call `flush`, which alone calls the program. No order of
-/// calls is unsafe. `now` comes from one monotonic clock. The node copies the bytes that it needs.
-/// It never blocks, and throws only if memory or the system's entropy is exhausted; destroy it
-/// then. One thread uses it at a time. It can be moved, but not copied.
+/// Give it inputs in any order, and then call `flush`, the only function that calls back into the
+/// program. No order of calls is unsafe. `now` comes from one monotonic clock. The node copies the
+/// bytes that it needs. It never blocks, and throws only if memory or the system's entropy is
+/// exhausted; destroy it then. One thread uses it at a time. It can be moved, but not copied.
 ///
 /// A *request* takes a tag of the caller's choice. If it returns an error, it was rejected and is
 /// over. Otherwise `flush` calls `completed` with that tag exactly once, unless the node is
@@ -118,8 +118,8 @@ public:
         protocol_.step([&](auto& raft, auto& out) { raft.tick(protocol_.now(), out); });
     }
 
-    /// Takes what a peer's `send` has got; any other bytes are safe too. An error is for the
-    /// program's log, and says why the message was dropped: frame_corrupt, wrong_version,
+    /// Takes the bytes that a peer passed to `send`. Any other bytes are safe too. An error is for
+    /// the program's log, and says why the message was dropped: frame_corrupt, wrong_version,
     /// wrong_cluster, wrong_policies, node_not_found (it is for another ID), wrong_identity (it is
     /// for another store), queue_full, or `error()`.
     failure receive(bytes_view message, instant now) {
@@ -136,8 +136,8 @@ public:
         return {};
     }
 
-    /// Reports that this record and all earlier ones would survive a power failure. An old key
-    /// does nothing, and one that `store` has not got stops the node.
+    /// Reports that this record and all earlier ones would survive a power failure. An old key does
+    /// nothing, and one that was never passed to `store` stops the node.
     void durable(std::uint64_t key, instant now) {
         if (protocol_.advance(now)) protocol_.durable(key);
     }
@@ -158,7 +158,7 @@ public:
         });
     }
 
-    /// Stops the node for good, as is required after a failed write or sync
+    /// Stops the node permanently. Call it after a failed write or sync
     /// (rule: failed-sync-is-final). `flush` then only completes the open requests.
     void stop(failure why = {}) {
         protocol_.fail(why ? std::move(why) : failure{errc::not_running, "the node was stopped"});
@@ -211,9 +211,9 @@ public:
         return discovery_.change(protocol_, members, {}, tag);
     }
 
-    /// Gives a member's place to the store that answers under its ID now, as is required after it
-    /// has lost its storage. If that store is the member already, it succeeds without a change.
-    /// Otherwise it is like `change_membership`, with the further error unknown_node.
+    /// Admits a member again after it has lost its storage. Replaces a member's store by the one
+    /// that now answers under its ID. If that store is the member already, it succeeds without a
+    /// change. Otherwise it is like `change_membership`, with the further error unknown_node.
     [[nodiscard]] failure replace_member(node_id id, std::uint64_t tag, instant now) {
         if (auto bad = admit(now)) return bad;
         if (!id) return raw::request_error(errc::unknown_node);
@@ -256,14 +256,16 @@ public:
         protocol_.wake();
     }
 
-    /// Has `flush` call `save_snapshot`, once any entry is applied.
+    /// Makes `flush` call `save_snapshot`. The call is made once at least one entry has been
+    /// applied.
     void request_snapshot() {
         feed_.request_snapshot();
         protocol_.wake();
     }
 
-    /// The index of a fetched snapshot, if it should be stored and passed to `snapshot_saved`.
-    /// Nothing if its header is damaged, foreign, or not newer than this node's.
+    /// Tests whether a fetched snapshot should be stored. Returns the index of a fetched snapshot,
+    /// if it should be stored and passed to `snapshot_saved`. Returns nothing if its header is
+    /// damaged, foreign, or not newer than this node's.
     std::optional<log_index> wants_snapshot(bytes_view header) const {
         raw::snapshot_header h;
         bool const is_usable = !error() && protocol_.log().is_identity_durable() &&
@@ -272,9 +274,9 @@ public:
         return h.base.at.index;
     }
 
-    /// Reports how many bytes of the snapshot the current fetch has got in all. If they do not rise
-    /// for three election timeouts, `fetch_snapshot` is called again. The leader stops waiting
-    /// after ten in which no attempt has got further than the earlier ones.
+    /// Reports how many bytes of the snapshot the current fetch has received in total. If they do
+    /// not rise for three election timeouts, `fetch_snapshot` is called again. The leader stops
+    /// waiting after ten in which no attempt has got further than the earlier ones.
     void snapshot_progress(std::uint64_t total, instant now) {
         if (protocol_.advance(now)) protocol_.fetched(total);
     }
@@ -292,10 +294,11 @@ public:
 
     // ---- questions
 
-    /// Why the node has stopped; success while it runs. Valid as long as the node.
+    /// Returns the reason why the node has stopped, or success while it runs. The reference is
+    /// valid for the node's lifetime.
     failure const& error() const { return protocol_.error(); }
 
-    /// The leader as far as this node knows; ID 0 if it knows none, or has stopped.
+    /// Returns the ID of the known leader, or 0 if there is none or the node has stopped.
     node_id leader() const { return error() ? node_id{} : protocol_.raft().leader().id; }
 
     /// The newest members in this node's log; during a change, those before it. It has no members

@@ -79,7 +79,7 @@ int serve(int argc, char** argv, serve_options<M, Choice> options = {}) {
                                [](auto const&) { return [] { return sessions<M>{}; }; });
 }
 
-/// The same with `machine` as the state before the first command; see the constructors of `node`.
+/// Uses `machine` as the initial state; see the constructors of `node`.
 template <class M, class Choice = serve_policies, std::same_as<M> Machine>
 int serve(int argc, char** argv, Machine machine, serve_options<M, Choice> options = {}) {
     return service::serve_with(argc, argv, std::move(options), [&](auto const&) {
@@ -87,7 +87,7 @@ int serve(int argc, char** argv, Machine machine, serve_options<M, Choice> optio
     });
 }
 
-/// The same with machines from `factory(service::process_options const&)`, which sees the flags,
+/// Gets its state machines from `factory(service::process_options const&)`, which sees the flags,
 /// such as the data `directory`. It is called as the constructor of `node` with a factory
 /// describes, so for a durable machine once. With `--rehearse`, `--restore` and `--salvage`,
 /// `directory` is a temporary one.

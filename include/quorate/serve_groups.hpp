@@ -61,7 +61,7 @@ int serve_groups(int argc, char** argv, serve_groups_options<M, Choice> options,
     return service::serve_groups_with<M, Choice>(argc, argv, std::move(options), wrap);
 }
 
-/// The same with default-constructed state machines.
+/// Uses default-constructed state machines.
 template <class M, class Choice = serve_groups_policies>
 int serve_groups(int argc, char** argv, serve_groups_options<M, Choice> options = {}) {
     static_assert(std::default_initializable<M>,

@@ -66,7 +66,7 @@ namespace quorate::inline v1 {
 /// It needs Boost.JSON: link `quorate::service`, or include <boost/json/src.hpp> in one file.
 class server {
 public:
-    /// Reads the files that the options name, and listens. Blocks for that.
+    /// Reads the files that the options name, and listens. The call blocks meanwhile.
     ///
     /// Throws boost::system::system_error, whose text names what is wrong: address_invalid,
     /// address_in_use, certificate_invalid, or option_invalid (a limit or the access file cannot be
@@ -77,14 +77,14 @@ public:
         if (auto const bad = open(n, std::move(options)))
             boost::throw_exception(boost::system::system_error{bad.code, bad.text});
     }
-    /// The same without an exception. After an error in `why_not`, the server is closed.
+    /// Does not throw. After an error in `why_not`, the server is closed.
     template <class Machine, class Policies>
     server(node<Machine, Policies>& n, server_options options, failure& why_not)
         : executor_{n.get_executor()} {
         why_not = open(n, std::move(options));
     }
 
-    /// The same two for a host and all its groups, whose routes are below /v1/groups/ID/. The host
+    /// These two serve a host and all its groups, whose routes are below /v1/groups/ID/. The host
     /// takes the place of the node in the rules above. Construct the server before `async_open`.
     /// Rights and limits are those of the port, and an idle group costs the server nothing.
     template <class Machine, class Policies>
@@ -94,9 +94,10 @@ public:
     server(host<Machine, Policies>& h, server_options options, failure& why_not)
         : server{h, all_groups_of(h), std::move(options), why_not} {}
 
-    /// The same two for some of the groups. `find(group)` returns `h.find(group)`, or null to give
-    /// clients wrong_group. It does not end requests that have begun, or restrict the operator's
-    /// routes. It is called for each request, under the rules for the functions in the options.
+    /// These two serve only some of a host's groups. `find(group)` returns `h.find(group)`, or null
+    /// to give clients wrong_group. It does not end requests that have begun, or restrict the
+    /// operator's routes. It is called for each request, under the rules for the functions in the
+    /// options.
     template <class Machine, class Policies, std::invocable<group_id> Find>
     server(host<Machine, Policies>& h, Find find, server_options options = {})
         : executor_{h.get_executor()} {
@@ -113,10 +114,10 @@ public:
     server& operator=(server const&) = delete;
     ~server() { close(); }
 
-    /// Where it listens, with the port that the system chose for port 0.
+    /// Returns the address on which it listens, with the port that the system chose for port 0.
     std::string const& local_address() const { return port_.address; }
 
-    /// Reads the access file and the files of TLS again, and blocks for that. Streams and waiting
+    /// Reads the access file and the files of TLS again, and blocks meanwhile. Streams and waiting
     /// requests whose right is gone are closed. The outcome is logged. What cannot be read stays
     /// valid as it was, and the result names the file: option_invalid, certificate_invalid.
     failure reload() { return port_.reload ? port_.reload(service::port_files::all) : failure{}; }

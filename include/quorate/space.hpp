@@ -7,7 +7,7 @@
 
 namespace quorate::inline v1 {
 
-/// The size of a file system, in bytes.
+/// The size of a file system, in bytes, as a log store or file policy reports it.
 struct disk_space {
     std::uint64_t available = 0;  ///< to this process
     std::uint64_t capacity = 0;
@@ -22,7 +22,7 @@ enum class disk_level : std::uint8_t {
     exhausted,  ///< it takes no writes
 };
 
-/// The name of the enumerator.
+/// Returns the name of a `disk_level`.
 inline char const* to_string(disk_level level) {
     switch (level) {
         case disk_level::ample: return "ample";
@@ -34,7 +34,8 @@ inline char const* to_string(disk_level level) {
     return "unknown";
 }
 
-/// The last measurement of the disk that holds a log. All is zero if there is none.
+/// The last measurement of a log's disk; part of `node_status` and `host_status`. All fields are
+/// zero if there is none.
 struct disk_status {
     disk_level level = disk_level::ample;
     std::uint64_t available_bytes = 0;
@@ -43,7 +44,7 @@ struct disk_status {
     friend bool operator==(disk_status const&, disk_status const&) = default;
 };
 
-/// The size of a log that must not grow beyond a limit, in bytes of its entries.
+/// The size and the limit of a log, in bytes of its entries, as a log store reports them.
 struct log_quota {
     std::uint64_t used = 0;
     std::uint64_t limit = ~std::uint64_t{0};

@@ -82,13 +82,14 @@ private:
 
 namespace quorate::inline v1 {
 
-/// Ends the `apply` of a `deferring_machine`. Any thread may copy it and call it, also from within
-/// `apply`. Only the first call counts, and one after the node has stopped does nothing. Destroying
-/// the last copy without a call is a failure. The commands and results stay valid while a copy
-/// exists, but the results belong to the node after the call.
+/// Reports that a deferred `apply` has finished or failed. A `deferring_machine` receives it. Any
+/// thread may copy it and call it, also from within `apply`. Only the first call counts, and one
+/// after the node has stopped does nothing. Destroying the last copy without a call is a failure.
+/// The commands and results stay valid while a copy exists, but the results belong to the node
+/// after the call.
 class turn_done {
 public:
-    /// An empty one, like one that was moved from, ignores calls.
+    /// Creates an empty object, which ignores calls, as does one that was moved from.
     turn_done() = default;
     /// For the library.
     explicit turn_done(machines::apply_signal::pointer signal) : signal_{std::move(signal)} {
@@ -107,7 +108,8 @@ public:
         if (signal_) signal_->drop_completion();
     }
 
-    /// All commands are applied, and all results are set. With an error, it is `fail(bad.text)`.
+    /// Reports that all commands are applied, and all results are set. With an error, it is
+    /// `fail(bad.text)`.
     void operator()(failure bad = {}) const {
         // The machine may own this object, and replace it as soon as the node continues.
         if (auto const signal = signal_) signal->finish(std::move(bad));

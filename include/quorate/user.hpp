@@ -7,9 +7,9 @@
 
 namespace quorate::inline v1 {
 
-/// As the type of a command's field: who sent the command. A `server` overwrites the field with the
-/// name of the caller's token or certificate, so no client can forge it. JSON and OpenAPI omit it.
-/// A program that proposes to a node directly sets the name itself.
+/// A field of a command that the server fills with the name of the caller. A `server` overwrites
+/// the field with the name of the caller's token or certificate, so no client can forge it. JSON
+/// and OpenAPI omit it. A program that proposes to a node directly sets the name itself.
 ///
 /// It must be a direct field of the command's struct, and that struct must not have its own
 /// `encode` and `decode`. The name is empty if the port needs no credentials. In a `since<N,

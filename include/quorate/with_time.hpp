@@ -48,7 +48,7 @@ namespace quorate::inline v1 {
 ///   the leader, the outage counts as time.
 /// - Beyond its `awake_groups_max` and its limit of pending writes, a host takes `wakes_per_second`
 ///   more batches a second. Stamps wake at most that many groups a second, and a twentieth of that
-///   while the host is overloaded. A group rests between its stamps.
+///   while the host is overloaded. A group is idle between its stamps.
 ///
 /// While a deadline exists, an idle leader stamps after a tenth of the remaining time but at most
 /// once a minute, at the deadline, when it is elected or stops, and twice when a member connects.

@@ -137,8 +137,24 @@ class Reference(unittest.TestCase):
         self.assertEqual(page.count("\n### async_propose\n"), 1)
         self.assertIn("| [`status`](#status) | Returns", page)
         section = page.partition("### async_open\n")[2].partition("###")[0]
-        for text in "`store_not_found`", "`address_in_use`", "(#async_bootstrap)":
+        for text in "`store_not_found`", "`address_in_use`", "(#async_start)":
             self.assertIn(text, section)
+
+    def test_errors_of_a_start(self) -> None:
+        section = reference.page("quorate/node.hpp").partition("### async_start\n")[2]
+        for error in "option_invalid", "address_in_use", "store_locked":
+            self.assertIn(f"\n- `{error}`", section.partition("###")[0])
+
+    def test_internal_citations(self) -> None:
+        case = "Z" + "55"  # in two parts, or citations.py would count it as a test of that case
+        for comment, shown in ((f"Safe ({case},\ncore/detail/lease.hpp).", "Safe."),
+                               (f"Safe ({case}; doc/time.md).", "Safe (doc/time.md)."),
+                               (f"Safe (Raft 5.3, {case}).", "Safe (Raft 5.3).")):
+            self.assertEqual(api.CITATION.sub("", comment), shown)
+        self.assertEqual(len(list(reference_page.citations({reference_page.PAGE: case}))), 1)
+
+    def test_a_field_that_is_a_function(self) -> None:
+        self.assertIn("more_metrics", reference.page("quorate/service/admin/options.hpp"))
 
     def test_defaults_of_options(self) -> None:
         page = reference.page("quorate/node/options.hpp")
@@ -156,7 +172,8 @@ class Reference(unittest.TestCase):
             self.assertRaisesRegex(SystemExit, "no member gone", api.listed_entry, header, "node")
 
     def test_changed_and_left_over_pages(self) -> None:
-        texts = {path: path.read_text() for path in repository.REFERENCE.glob("*.md")}
+        texts = {path: path.read_text() for path in repository.REFERENCE.glob("*.md")
+                 if path not in repository.LIST_PAGES}
         changed, left_over = (repository.REFERENCE / name for name in ("node.md", "client.md"))
         texts[changed] += "."
         del texts[left_over]

@@ -21,11 +21,12 @@ RESPONSES = ("status", "member_list", "member", "autopilot", "autopilot_server",
 
 
 def declarations(body: str) -> Iterator[Item]:
-    """The names in each line of a struct or an enum, with the comment above that line."""
+    """The names in each line of a struct or an enum, with the comment above that line. Links
+    are relative to doc/reference/."""
     for comment, code in re.findall(r"(?m)((?:^ +///.*\n)*)^ +(\w.*)", body):
         names = re.findall(r"(?:^| )(\w+)(?:\{\}| = \w+)?[,;]", code.partition("//")[0])
         text = " ".join(comment.replace("///", "").split())
-        yield names, re.sub(r"doc/(\w+\.md)", r"[\1](\1)", text)
+        yield names, re.sub(r"doc/([\w/]+\.md(?:#[\w-]+)?)", r"[\1](../\1)", text)
 
 
 def types_of(header: str) -> dict[str, list[Item]]:
@@ -88,8 +89,8 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--write", action="store_true", help="write the pages")
     writes = parser.parse_args().write
-    pages = {"doc/errors.md": {"errors": errors()},
-             "doc/admin_http.md": payloads(),
+    pages = {"doc/reference/errors.md": {"errors": errors()},
+             "doc/reference/admin_http.md": payloads(),
              "doc/monitoring.md": {"alerts": alerts(only_hosts=False)},
              "doc/groups_operation.md": {"alerts of hosts": alerts(only_hosts=True)}}
     problems = []

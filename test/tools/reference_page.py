@@ -4,7 +4,7 @@
 """Writes doc/reference.md and the pages of doc/reference/ from the headers and public_names.txt.
 The site's form of the first also describes each name. Without --write, it fails if a page is
 outdated. It always fails if a description is missing, if a page of doc/reference/ has a private
-idiom, or if doc/site/wording.txt does not fit the comments."""
+idiom or cites something internal, or if doc/site/wording.txt does not fit the comments."""
 import argparse
 import itertools
 import pathlib
@@ -15,7 +15,7 @@ import textwrap
 from collections.abc import Callable, Iterator
 
 import supported
-from repository import REFERENCE, ROOT, report
+from repository import LIST_PAGES, REFERENCE, ROOT, report
 from tidy import LINE_COLUMNS_MAX
 
 sys.path.insert(0, str(ROOT / "doc/site"))
@@ -25,7 +25,8 @@ import reference  # noqa: E402
 import wording  # noqa: E402
 
 PAGE = ROOT / "doc/reference.md"
-CODE_OR_LINK = re.compile(r"(?s)```.*?```|`[^`]*`|<code>.*?</code>|\[\S*\]\(\S*\)|\]\(\S*\)")
+CODE_OR_LINK = re.compile(r"(?s)```.*?```|`[^`]*`|<code>.*?</code>|\[\S*\]\(\S*\)|\]\(\S*\)"
+                          r"|(?m:^#+ \S+$)")
 IDIOM = re.compile(r"(?i)\b(behind|office|mend(s|ed)?|under\s+way|stands?\s+in|(un)?lawful|iff)\b")
 INTRODUCTION = """\
 <!-- Written by `test/tools/reference_page.py --write` from test/tools/public_names.txt. -->
@@ -43,7 +44,21 @@ INTRODUCTION = """\
 | Quorum types | [the built-in types](#quorum-systems), \
 [`quorum_system`](reference/quorum_system.md) |
 | The protocol without I/O | [`raw_node`](reference/raw_node.md) |
-| Calling a service | [`client`](reference/client.md) |
+| Members | [`first_member`](reference/node_start.md#first_member), \
+[`wanted_member`](reference/membership_report.md#wanted_member), \
+[`autopilot`](reference/autopilot.md) |
+| Exactly-once writes | [`sessions`](reference/machines_sessions.md), \
+[`session`](reference/node_session.md) |
+| Running and calling a service | [`serve`](reference/serve.md), [`server`](reference/server.md), \
+[`admin_server`](reference/admin_server.md), [`client`](reference/client.md) |
+| Many groups | [`host`](reference/host.md), [`catalog`](reference/catalog.md), \
+[`serve_groups`](reference/serve_groups.md) |
+| Testing your own parts | [the suites](#checking-your-own-policies) |
+| Errors | [error codes](reference/errors.md), \
+[those of `async_start`](reference/node.md#async_start) |
+| Servers and tools | [flags](reference/flags.md), [routes](reference/routes.md), \
+[the admin API](reference/admin_http.md), [`quoratectl`](reference/quoratectl_commands.md), \
+[metrics](reference/metrics.md) |
 | Any name | [Index](reference/README.md) |
 
 The supported headers and names follow, and then [what is promised](#promises) about them. Most
@@ -53,8 +68,10 @@ limit the support. `doc/build` makes a site with pages for the other headers too
 PROMISES = """\
 ## Promises
 
-**Everything else may change** in any release: other headers, and other names in the headers above.
-If a public member has a type that is not listed here, do not rely on the name of that type.
+**A header is supported exactly if its path has no `detail/`.** This page lists all such headers.
+
+**Everything else may change** in any release: the headers below `detail/`, and names that are not
+listed above. If a public member has a type that is not listed, do not rely on that type's name.
 
 **Structs may gain fields at the end.** This applies to options, statuses, reports and events. Read
 their fields by name, because a structured binding stops compiling when a field is added.
@@ -94,8 +111,9 @@ def check_descriptions() -> None:
     """Each name needs one, and so does each member on a page of the repository."""
     for path in reference.paths_with_pages():
         for entry in api.entries_of(path):
-            if entry.name in api.LISTED[path].names:
-                description_of(path, entry)
+            if entry.name not in api.LISTED[path].names:
+                continue  # a policy's member class, which the page of its concept describes
+            description_of(path, entry)
             for member in entry.members if links.is_committed(path) else ():
                 if member.kind != api.Kind.ENUMERATOR:
                     description_of(f"{path}: {entry.name}", member)
@@ -145,6 +163,8 @@ def full_page() -> str:
 
 def files() -> dict[pathlib.Path, str]:
     classes = {REFERENCE / name: text for name, text in reference.pages(True).items()}
+    if taken := LIST_PAGES & set(classes):
+        sys.exit(f"the page of a header would overwrite {min(taken).relative_to(ROOT)}")
     return {PAGE: page()} | classes
 
 
@@ -153,7 +173,7 @@ def outdated(texts: dict[pathlib.Path, str]) -> Iterator[pathlib.Path]:
     for path, text in texts.items():
         if not path.exists() or path.read_text() != text:
             yield path
-    yield from sorted(set(REFERENCE.glob("*.md")) - set(texts))
+    yield from sorted(set(REFERENCE.glob("*.md")) - set(texts) - LIST_PAGES)
 
 
 def idioms(texts: dict[pathlib.Path, str]) -> Iterator[str]:
@@ -161,6 +181,13 @@ def idioms(texts: dict[pathlib.Path, str]) -> Iterator[str]:
         for word in IDIOM.finditer(CODE_OR_LINK.sub("", text)) if path.parent == REFERENCE else ():
             yield (f"{path.relative_to(ROOT)}: '{word[0]}' is not the usual term: reword the "
                    f"comment, or replace the passage in {wording.LIST.name}")
+
+
+def citations(texts: dict[pathlib.Path, str]) -> Iterator[str]:
+    for path, text in texts.items():
+        for citation in re.findall(api.INTERNAL, text):
+            yield (f"{path.relative_to(ROOT)}: users cannot use '{citation}': put it in "
+                   "parentheses, which the reference leaves out")
 
 
 def main() -> int:
@@ -176,7 +203,7 @@ def main() -> int:
             path.unlink()
     problems = [f"{path.relative_to(ROOT)} is out of date: run test/tools/reference_page.py --write"
                 for path in outdated(texts)]
-    problems += [*wording.unused(), *idioms(texts)]
+    problems += [*wording.unused(), *idioms(texts), *citations(texts)]
     return report("reference", problems, f"{len(texts)} pages")
 
 

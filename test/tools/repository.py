@@ -12,6 +12,9 @@ from typing import NamedTuple
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 INCLUDE = ROOT / "include"
 REFERENCE = ROOT / "doc/reference"
+# The pages of that folder that reference_page.py does not write. Their lists are generated.
+LIST_PAGES = {REFERENCE / f"{name}.md" for name in (
+    "admin_http", "errors", "flags", "metrics", "quoratectl_commands", "routes")}
 DIRECTIVE = re.compile(r"\n[ \t]*#(?:.*\\\n)*.*")
 # Each alternative begins with a literal character, which lets the search skip all others quickly.
 COMMENT_OR_LITERAL = re.compile(r'R"(\w*)\((?s:.*?)\)\1"|"[^"\\\n]*(?:\\.[^"\\\n]*)*"'
@@ -40,10 +43,11 @@ def includes_in(text: str) -> list[str]:
 
 
 def pages() -> dict[str, str]:
-    """The text of each page of the manual, by path from the root. The generated pages of
-    doc/reference/ are not among them."""
+    """The text of each page of the manual, by path from the root. Of doc/reference/, only
+    LIST_PAGES are among them."""
     paths = [*(ROOT / top / "README.md" for top in ("", "example", "include/quorate", "test")),
-             *sorted(path for path in (ROOT / "doc").rglob("*.md") if path.parent != REFERENCE),
+             *sorted(path for path in (ROOT / "doc").rglob("*.md")
+                     if path.parent != REFERENCE or path in LIST_PAGES),
              *sorted(ROOT.glob("example/*/**/README.md"))]
     return {path.relative_to(ROOT).as_posix(): path.read_text() for path in paths}
 

@@ -31,8 +31,8 @@
 /// the bytes of a backup file, which are written and read once, from the first to the last.
 namespace quorate::inline v1::backups {
 
-/// Reads a backup from a descriptor that need not be able to seek. Which state it is stands at its
-/// end, so the id is known when all of it was read. Every call blocks.
+/// Reads a backup from a descriptor that need not be seekable, such as a pipe. The backup's ID is
+/// stored at its end, so it is known only after all of it was read. Every call blocks.
 class stream {
 public:
     explicit stream(log_stores::system_pipe from) : from_{std::move(from)} {}
@@ -47,11 +47,11 @@ public:
         return snapshot_stores::read_head(read_next, from_.name(), head_, unused);
     }
     snapshot_head const& head() const { return head_; }
-    /// Precondition: read_all has succeeded.
+    /// Returns the ID of the backup's snapshot. Precondition: read_all has succeeded.
     snapshot_id const& id() const { return id_; }
 
-    /// Gives `take` each chunk, in their order, and checks in the end that they are all. Ends with
-    /// the first failure, which may be one of `take`.
+    /// Passes each chunk to `take` in order, and then checks that none is missing. It stops at the
+    /// first failure, which may come from `take`.
     template <class Take = snapshot_stores::no_taker>
     failure read_all(work_progress& progress, Take take = {}) {
         snapshot_stores::digest_builder given;
@@ -104,7 +104,7 @@ private:
     std::vector<std::byte> buffer_;
 };
 
-/// Gives `take` each chunk of a backup, whether it is a file or comes through a pipe.
+/// Reads and verifies a whole backup, and passes each chunk to a callback.
 template <class Take = snapshot_stores::no_taker>
 failure read_all(file& from, work_progress& progress, Take take = {}) {
     return snapshot_stores::read_all(from, progress, take);
@@ -114,10 +114,9 @@ failure read_all(stream& from, work_progress& progress, Take take = {}) {
     return from.read_all(progress, take);
 }
 
-/// Writes a backup to a pipe, a socket, or a file that somebody else has opened. What is there
-/// after a failure lacks its end, and is refused by all that read backups.
-///
-/// Blocks. Errors: store_full, store_io, those of `from`, and that of `progress` if it must end.
+/// Writes a backup to a pipe, a socket or an open file. After a failure, the output lacks its end,
+/// and every reader of backups rejects it. Blocks the calling thread. Errors: store_full, store_io,
+/// those of `from`, and that of `progress` if it must end.
 template <snapshot_stores::chunk_giver Source>
 failure write(Source& from, log_stores::system_pipe to, work_progress& progress) {
     auto head = from.head();

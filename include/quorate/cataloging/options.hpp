@@ -65,7 +65,7 @@ inline bool is_valid(std::vector<group_set::range> const& ranges) {
 
 }  // namespace cataloging
 
-/// Success, or option_invalid with the name of the option that is out of its bounds.
+/// Checks a `catalog_options`, and returns a `failure` that names an invalid option.
 inline failure validate(catalog_options const& o) {
     auto const bad = [](char const* text) { return failure{errc::option_invalid, text}; };
     if (cataloging::hosts_max < o.hosts.size()) return bad("hosts: list at most 256");

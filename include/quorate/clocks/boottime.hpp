@@ -10,12 +10,12 @@
 
 namespace quorate::inline v1::clocks {
 
-/// A clock that goes on while the machine sleeps, as leases need it (quorums/leased.hpp):
-/// CLOCK_BOOTTIME on Linux, the steady clock on macOS and Windows. It has no state, so all copies
-/// are the same.
+/// A clock that keeps running while the host is suspended, as leases require (quorums/leased.hpp).
+/// It uses CLOCK_BOOTTIME on Linux, and the steady clock on macOS and Windows. It has no state, so
+/// all copies are the same.
 ///
-/// Its timers are those of `steady`, which stand still during the sleep. So a wait that the machine
-/// slept through ends late, by what was left of it.
+/// Its timers are those of `steady`, which stop while the host is suspended. So a wait that spans a
+/// suspension ends late, by the time that was left of it.
 struct boottime {
 #if defined(__linux__) || defined(__APPLE__) || defined(_WIN32)
     static constexpr bool counts_sleep = true;

@@ -35,7 +35,7 @@ inline std::optional<group_id> parse_group(std::string_view text) {
 
 }  // namespace hosting
 
-/// A set of groups, written as `1-3000,4000`. Its size in memory is that of its text. Pure.
+/// A set of groups, written as `1-3000,4000`. Its size in memory is that of its text.
 class group_set {
 public:
     struct range {
@@ -51,7 +51,7 @@ public:
         return one;
     }
     static group_set only(group_id group) { return of({group.value, group.value}); }
-    /// Ranges may overlap, and be in any order.
+    /// Parses such a text. Ranges may overlap, and be in any order.
     static std::optional<group_set> parse(std::string_view text) {
         std::vector<range> ranges;
         for (std::size_t at = 0; at <= text.size();) {
@@ -73,14 +73,14 @@ public:
         return set;
     }
 
-    /// Precondition: no range that was added begins later.
+    /// Adds a range. Precondition: no range that was added begins later.
     void add(range r) {
         if (ranges_.empty() || ranges_.back().last < r.first - 1) ranges_.push_back(r);
         else ranges_.back().last = std::max(ranges_.back().last, r.last);
     }
     void add(group_id group) { add({group.value, group.value}); }
 
-    /// Ascending, and with gaps between them.
+    /// Returns the ranges in ascending order, with gaps between them.
     std::vector<range> const& ranges() const { return ranges_; }
     std::uint64_t count() const {
         std::uint64_t sum = 0;

@@ -27,6 +27,8 @@ namespace quorate::inline v1 {
 struct group_options {
     /// With this `core.inflight_bytes_max`, a group's window is between 1 and 16 MiB, depending on
     /// what the link delivers per round trip. Any other value is a fixed window.
+    /// All groups together send at most half of `transport.queue_bytes_max` ahead on one link, or
+    /// one fixed window if that is larger. Beyond that, they take turns.
     static constexpr std::uint64_t inflight_bytes_automatic = (16U << 20U) - 1;
 
     /// The two intervals also apply to links, so all hosts should have the same values.
@@ -52,7 +54,7 @@ struct replica_info {
     std::string directory{};
 };
 
-/// What a `host` is constructed with.
+/// The options of a `host`.
 template <class Policies = default_policies>
 struct host_options {
     static_assert(check_policies<Policies>());
@@ -92,13 +94,15 @@ struct host_options {
     std::uint64_t live_bytes_max = std::uint64_t{4} << 30U;
     /// While this many groups are awake, a write or read that would wake another one is rejected
     /// with queue_full. A host whose timer is a heartbeat interval late admits a sixteenth of it.
-    /// At least 1. Too many: heartbeats are late under load, and elections follow.
+    /// At least 1. If it is too high, heartbeats are late under load, and elections follow.
     std::uint32_t awake_groups_max = 4096;
     /// While this many writes are pending in all groups together, a group that has some rejects
     /// further ones with queue_full, and the host admits a sixteenth of `awake_groups_max`. A group
-    /// counts with at most 64, including forwarded ones, and with none while it has no leader.
-    /// Too many: under overload, messages queue for longer than an election timeout.
-    /// 0: 1,024 besides the writes that only wait for the network, and at most 16,384 in all.
+    /// counts with at most 64, including forwarded ones, and with none while it has no leader. If
+    /// it is too high, messages queue for longer than an election timeout under overload. 0 means
+    /// 1,024 besides the writes that only wait for the network, and at most 16,384 in all.
+    /// In a sudden burst, at most 8,192 writes count as waiting for the network. The longest link
+    /// decides how long that wait may be.
     std::uint32_t pending_writes_max = 0;
     /// How many groups the host starts, or tells of a changed link, per second. A twentieth of it
     /// while the host is overloaded. After a lost link, a group that is awake or gets a call does
@@ -113,15 +117,19 @@ struct host_options {
     /// it for large states, to save them less often. At least `node.entry_bytes_max`.
     std::uint64_t group_log_bytes_max = 256U << 20U;
     /// A state of up to this many bytes stays in memory, and goes to the shared log when its
-    /// group's log is cut. After a restart, newer small snapshots are gone, and the log is applied
-    /// instead. Of those of `async_take_snapshot`, only a group's first survives a clean stop. A
-    /// larger state is a file, and so are all later states of that replica, and all states of a
-    /// durable machine. 0: always files. At most 1 MiB.
+    /// group's log is compacted. After a restart, newer small snapshots are gone, and the log is
+    /// applied instead. Of those of `async_take_snapshot`, only a group's first survives a clean
+    /// stop. A larger state is a file, and so are all later states of that replica, and all states
+    /// of a durable machine. 0: always files. At most 1 MiB.
     std::uint64_t small_state_bytes_max = 64U << 10U;
     /// How many jobs on snapshots are posted to `disk` at a time. As many again may save or load
     /// states of more than 1 MiB. At least 1. The log never waits for a thread if `disk` has twice
     /// this number, one more for backups, and one for the log. A save or load that makes no
     /// progress for ten election timeouts no longer counts, but keeps its thread.
+    /// Progress is counted in chunks of 1 MiB. A state machine is paused from the time its snapshot
+    /// is queued until `freeze` returns, or `save` if it has no `freeze`. The reset of new fields
+    /// in an upgrade waits in the same queue. A leader whose log stays at its limit for three
+    /// election timeouts, without saving anything, transfers its leadership.
     std::uint32_t snapshot_jobs_max = 1;
     /// Bytes that stay free on the disk, besides room for the four largest snapshots; at most a
     /// quarter of the disk. With less, the host takes no replica, and its replicas behave as nodes

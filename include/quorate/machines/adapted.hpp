@@ -217,7 +217,8 @@ public:
         machine_.apply(commands);
     }
 
-    /// See machines::applies_in_two_steps. Precondition: no command is a stamp.
+    /// For the library only (see machines::applies_in_two_steps). Precondition: no command is a
+    /// stamp.
     void begin_apply(std::span<command> commands, entry_place const& /*last*/,
                      machines::apply_signal::pointer& signal)
         requires deferring_machine<M>
@@ -253,7 +254,8 @@ public:
         else if constexpr (machines::saves_fields<M>) return codecs::growing<M>;
         else return true;
     }();
-    /// Throws what `save` and `load` throw, and std::runtime_error if `load` does not restore it.
+    /// Passes the cluster's level to the machine. Throws what `save` and `load` throw, and
+    /// std::runtime_error if `load` does not restore it.
     void use_level(std::uint32_t level) {
         auto const next = machines::release_at<command>(level);
         if constexpr (resets_state)
@@ -339,7 +341,7 @@ public:
     {
         return machine_.payload_bytes();
     }
-    /// See machines::suspends.
+    /// For the library only (see machines::suspends).
     void suspend(std::string const& token, writer& out)
         requires resuming_machine<M>
     {

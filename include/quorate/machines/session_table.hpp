@@ -23,9 +23,9 @@
 
 namespace quorate::inline v1 {
 
-/// Names a session. The state gives it, and never again
-/// (rule: unknown-sessions-run-nothing). It names the cluster, since after a restore two clusters
-/// give the same numbers (rule: sessions-name-their-cluster).
+/// Identifies a session. An ID is never reused (rule: unknown-sessions-run-nothing). It includes
+/// the cluster's ID, because after a restore two clusters assign the same numbers
+/// (rule: sessions-name-their-cluster).
 struct session_id {
     cluster_id cluster;
     std::uint64_t number = 0;
@@ -33,12 +33,13 @@ struct session_id {
     constexpr explicit operator bool() const { return number != 0; }
 };
 
-/// Who may use a session: a 64-bit hash of a name, or 0 for nobody in particular. The server that
-/// has authenticated a client sets it; the client itself must not choose it.
+/// Identifies the owner of a session by a 64-bit hash of a name, or is 0 if there is no owner. The
+/// server that has authenticated a client sets it; the client itself must not choose it.
 struct session_owner {
     std::uint64_t value = 0;
 
-    /// The same on every platform and in every release. The empty name gives no owner.
+    /// Returns the owner with this name, which is the same on every platform and in every release.
+    /// The empty name gives no owner.
     static constexpr session_owner named(std::string_view name) {
         codecs::fnv hash;
         hash.text(name);
@@ -48,7 +49,7 @@ struct session_owner {
     constexpr explicit operator bool() const { return value != 0; }
 };
 
-/// What became of a command of a session (machines/sessions.hpp).
+/// What happened to a command of a session (machines/sessions.hpp).
 enum class session_outcome : std::uint8_t {
     executed,  ///< now or before: the answer has the result
     opened,    ///< the answer has the session
@@ -78,8 +79,9 @@ namespace quorate::inline v1::machines {
 /// and earlier answers, so it suits only a table that has none.
 enum class table_form : std::uint8_t { plain, windowed };
 
-/// The sessions of a state machine. Each has the number, digest and answer of its last command, and
-/// the earlier answers that its client may still lack. Deterministic, and a part of the state
+/// The last sequence number and result of each session, for a state machine that stores its
+/// sessions itself. Each session has the number, digest and answer of its last command, and the
+/// earlier answers that its client may still lack. Deterministic, and a part of the state
 /// (rule: sessions-are-state).
 template <class Answer>
 class session_table {
@@ -91,8 +93,9 @@ public:
         bool runs = false;         ///< execute it now
     };
 
-    /// Times are those of the nodes that proposed, in milliseconds of Unix time. They decide only
-    /// who has to wait while there are too many sessions, so clocks may differ by some seconds.
+    /// Opens a session. Times are those of the nodes that proposed, in milliseconds of Unix time.
+    /// They decide only who has to wait while there are too many sessions, so clocks may differ by
+    /// some seconds.
     session_outcome open(cluster_id const& cluster, std::int64_t time, session_id& given,
                          session_owner owner = {}) {
         while (most_ <= in_use())
@@ -111,9 +114,10 @@ public:
         return session_outcome::opened;
     }
 
-    /// A command with this number, from 1 on (rule: a-number-counts-once). Digest 0: it is given
-    /// up, unless it was executed (rule: given-up-never-runs). The client may still lack the
-    /// answers to the `keep` numbers before this one, and acknowledges all answers before those.
+    /// Decides what to do with the command that has this number, from 1 on
+    /// (rule: a-number-counts-once). Digest 0: it is given up, unless it was executed
+    /// (rule: given-up-never-runs). The client may still lack the answers to the `keep` numbers
+    /// before this one, and acknowledges all answers before those.
     verdict take(session_id const& id, std::uint64_t number, std::uint64_t digest,
                  std::int64_t time, std::uint32_t keep = 0, session_owner caller = {}) {
         auto const slot = slot_of(id);
@@ -136,7 +140,7 @@ public:
         return session_outcome::ended;
     }
 
-    /// From now on so many, at least 1. Those that are too many end as others are opened.
+    /// Sets the maximum number of sessions, at least 1. Excess sessions end as others are opened.
     void limit(std::uint32_t most) {
         most_ = std::clamp<std::uint32_t>(most, 1, slots_max);
         is_limit_changed_ = true;
@@ -189,7 +193,7 @@ public:
         }
         changed_.clear();
     }
-    /// The database is a new one, and has nothing of it.
+    /// Marks all parts as changed, for a new database that has none of them.
     void change_all() {
         is_limit_changed_ = true;
         for (std::uint32_t slot = 0; slot != rows_.size(); ++slot) note(slot);

@@ -41,9 +41,9 @@
 #include <utility>
 #include <variant>
 
-/// Writes that are executed once, however often they are sent: `sessions<M>` is a state machine
-/// around yours. doc/applications.md shows it; `quorate::session` (node/session.hpp) is the client
-/// that does all that is said here.
+/// Exactly-once writes: `sessions<M>` wraps your state machine, and executes a command once,
+/// however often it is sent. doc/applications.md shows it; `quorate::session` (node/session.hpp) is
+/// the client that implements the following protocol.
 ///
 /// A client opens a session, and numbers its commands in it: 1, 2, 3, ... If the outcome of a write
 /// is unknown it sends the same number with the same command again, to any node, and gets the
@@ -51,8 +51,9 @@
 /// `once_in_window` many; `quorate::session_window` (node/session_window.hpp) decides what to send.
 namespace quorate::inline v1 {
 
-/// A command that is executed once. With nothing in `what` it gives its number up: it tells what an
-/// earlier try has done, or makes sure that none will do anything.
+/// A command with a session id and a sequence number, which is executed at most once. With an empty
+/// `what`, it gives up its number: it returns the result of an earlier try, or makes sure that no
+/// earlier try will be executed.
 template <class Command>
 struct once {
     session_id session;
@@ -62,9 +63,9 @@ struct once {
     std::int64_t time = 0;
 };
 struct open_session {
-    std::int64_t time = 0;  ///< as above
+    std::int64_t time = 0;  ///< as in `once`
 };
-/// So many sessions there may be from now on; 10,000 at first.
+/// The command that sets the maximum number of sessions, which is initially 10,000.
 struct limit_sessions {
     std::uint32_t most = 0;
 };
@@ -111,7 +112,7 @@ struct window_fields {
     friend bool operator==(window_fields const&, window_fields const&) = default;
 };
 
-/// A command of the machine, or one of those above.
+/// The command type of `sessions<M>`: a command of `M`, or one of the session commands.
 template <class Command>
 class session_command {
 public:
@@ -182,7 +183,7 @@ public:
         return digest_of(*o->what);
     }
 
-    /// The level that a log needs for these bytes, which begin behind the version of the codec.
+    /// The level that a log needs for these bytes, which begin after the version of the codec.
     static std::uint32_t level_of(bytes_view bytes) {
         if (byte_at(bytes, 0) < limit_number) return byte_at(bytes, 0) + 1;
         auto level = levels::with_sessions;
@@ -307,7 +308,8 @@ private:
     std::uint64_t digest_ = 0;  // if this was decoded
 };
 
-/// What a command gave. Of one that is not of a session it is `what`, and the outcome is executed.
+/// The result type of `sessions<M>`: a `session_outcome` and the result of `M`. The result of a
+/// plain command is in `what`, and its outcome is `executed`.
 template <class Result>
 class session_result {
 public:
@@ -319,12 +321,13 @@ public:
     value what{};          ///< if it was executed
     session_id session{};  ///< if it was opened
 
-    /// Others have the encoding of `what` alone: a node of the program before sessions reads it.
+    /// Serializes the result. That of a plain command has the encoding of `what` alone, so that a
+    /// node without sessions can read it.
     void encode(writer& out) const {
         if constexpr (!std::is_void_v<Result>) out(what);
         if (outcome != session_outcome::executed) out(outcome, session.cluster, session.number);
     }
-    /// It must stand alone, or at the end.
+    /// Reads a result, which must be the last value in the bytes.
     static std::optional<session_result> decode(reader& in) {
         session_result r;
         if constexpr (!std::is_void_v<Result>) in(r.what);
@@ -383,11 +386,12 @@ struct hook_check<machines::session_command<Command>> {
 
 namespace quorate::inline v1 {
 
-/// The machine `M`, and the sessions of its clients. A cluster that runs with `M` can get it if the
-/// command of `M` is a variant: node by node, and then by a higher level (doc/upgrading.md).
+/// Wraps a state machine, and deduplicates the commands of client sessions. A cluster that runs `M`
+/// can be upgraded to it if the command of `M` is a variant: node by node, and then by a higher
+/// level (doc/upgrading.md).
 ///
-/// What `M` may have besides is passed on; but it gets its commands one by one. If `M` is durable,
-/// it also stores the sessions (stores_session_records), and the constructor reads them.
+/// The optional members of `M` are passed on, but `M` gets its commands one at a time. If `M` is
+/// durable, it also stores the sessions (stores_session_records), and the constructor reads them.
 template <class M>
 class sessions {
 public:
@@ -404,7 +408,8 @@ public:
     static constexpr std::uint32_t level_bit = levels::with_sessions;
     static constexpr std::uint32_t version_bit = 1U << 31U;
     static constexpr std::uint32_t second_level_bit = levels::with_session_window;
-    /// None if the machine's own version uses this bit; the saved table names its form, too.
+    /// For the library only. It is 0 if the machine's own version uses this bit; the saved table
+    /// names its form, too.
     static constexpr std::uint32_t second_version_bit = (1U << 30U) & ~machines::version_of<M>();
     static constexpr std::uint32_t snapshot_version =
         machines::version_of<wrapped>() | version_bit | second_version_bit;
@@ -437,7 +442,7 @@ public:
         return next.own ? next.complete(execute(std::move(*next.own), at)) : next.complete();
     }
 
-    /// See machines::applies_in_two_steps.
+    /// For the library only (see machines::applies_in_two_steps).
     void begin_apply(std::span<command> commands, entry_place const& at,
                      machines::apply_signal::pointer& signal)
         requires machines::applies_in_two_steps<wrapped>
@@ -450,7 +455,7 @@ public:
     {
         return begun_.own ? begun_.complete(machine_.take_result(0)) : begun_.complete();
     }
-    /// Whether a command runs may depend on the size of the result before it.
+    /// It is 1, because whether a command runs may depend on the size of the result before it.
     static constexpr std::size_t batch_max = 1;
     static constexpr bool loads_in_place = in_place_machine<M>;
 
@@ -458,8 +463,8 @@ public:
         auto const* const own = c.own_command();
         return own ? machines::is_admissible<M>(*own) : true;
     }
-    /// A client can send a deletion only if it can also open a session, and fill the gaps that its
-    /// rejected writes have left.
+    /// Tests whether a command is accepted while disks are full. A client can send a deletion only
+    /// if it can also open a session, and fill the gaps that its rejected writes have left.
     static bool frees_space(command const& c) {
         if (!machines::marks_freeing_commands<M>()) return false;
         auto const* const own = c.own_command();
@@ -480,7 +485,7 @@ public:
         return sessions{std::in_place, [this] { return machines::renewal<M>::of(machine()); }};
     }
 
-    /// The sessions that changed are a part of the machine's transaction
+    /// Commits a durable machine. The sessions that changed are a part of the machine's transaction
     /// (rule: sessions-commit-with-the-state).
     void commit(machine_position const& to, [[maybe_unused]] std::uint64_t payload_bytes = 0)
         requires stores_session_records<M>
@@ -491,7 +496,8 @@ public:
         machines::commit(machine_, to, payload_bytes);
         position_ = to;
     }
-    /// Throws std::runtime_error if the stored sessions are damaged, so the node does not start.
+    /// Returns the log position of a durable machine's state. Throws std::runtime_error if the
+    /// stored sessions are damaged, so the node does not start.
     machine_position position() const
         requires stores_session_records<M>
     {
@@ -512,7 +518,7 @@ public:
         return machine_.payload_bytes();
     }
 
-    /// See machines::suspends.
+    /// For the library only (see machines::suspends).
     void suspend(std::string const& token, writer& out)
         requires machines::suspends<wrapped>
     {

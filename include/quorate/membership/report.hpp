@@ -13,44 +13,54 @@
 #include <string>
 #include <vector>
 
-/// What a user asks of a membership, and what the user is told about it.
+/// The argument of a membership change, and the reports about a membership.
 namespace quorate::inline v1 {
 
-/// One member of the membership that is wanted.
+/// One member of a `wanted_membership`.
 struct wanted_member {
     node_id id;
-    /// "host:port", at most 255 bytes. Empty: a member keeps the address it has.
+    /// "host:port", at most 255 bytes. If it is empty, a member keeps its address.
     std::string address;
-    /// The store that it must be. None: a member stays the store that it is, and a new member is
-    /// whichever store answers under this id at this address.
+    /// The store that the member must have. If it is not set, a member keeps its store, and a new
+    /// member is whichever store answers under this ID at this address.
     incarnation store{};
-    std::uint8_t priority = 0;  ///< a leader hands over to a voter of a higher one
+    /// A leader transfers its leadership to a voter with a higher priority.
+    std::uint8_t priority = 0;
     /// Whether it is a witness (doc/witnesses.md). The role belongs to the store, so the change
     /// fails with configuration_invalid if the store has the other role.
     bool witness = false;
     /// At most 63 ASCII letters, digits, '.', '-' and '_'; an empty string removes the zone.
-    /// Without a value, a member keeps its zone, and a new one gets the zone that it announces.
-    /// doc/membership.md says which zone a member gets with a new store or address.
+    /// Without a value, a member keeps its zone, and a new one gets the zone that it announces. A
+    /// member with a new store or address also gets the zone that it announces, unless this field
+    /// differs from the stored zone. If this is the stored zone and a voter announces another, the
+    /// change fails, because the quorum system may count on it; the type `majority` is exempt.
     /// Zones and spares need `levels::with_zones`, or the change fails with level_too_low.
     std::optional<std::string> zone{};
-    /// Whether the autopilot may give it a voter's place; a voter cannot be a spare. Without a
-    /// value, a spare stays one until it votes.
+    /// Whether the autopilot may replace a voter by it; a voter cannot be a spare. Without a value,
+    /// a spare stays one until it votes.
     std::optional<bool> spare{};
 };
 
-/// What the quorum system of a change means (doc/membership.md).
+/// Whether the quorum system of a `wanted_membership` is used as given, or the node's rule replaces
+/// it (doc/membership.md).
 enum class system_source : std::uint8_t {
-    /// Another system than the stored one is an order. The stored one is kept to the rule, and a
-    /// pending one takes effect once its voters are members.
+    /// A system that differs from the stored one takes effect as it is. Otherwise the rule is
+    /// applied to changed zones, and to the voters of a pending cluster once all are members.
     automatic,
-    given,    ///< it is an order, even if it equals the stored or pending one
-    rule,     ///< it only names the voters, and `node_options::rule` gives the system
-    derived,  ///< like `rule` while the cluster follows its rule, and otherwise an order
-    pending,  ///< a pending cluster stays pending
+    /// The system takes effect as it is, even if it equals the stored or pending one.
+    given,
+    /// The system only names the voters, and `node_options::rule` gives the one that takes effect.
+    /// The change fails if the rule has no value, or if the leader has no rule.
+    rule,
+    /// Like `rule` while the cluster follows its rule, and otherwise like `given`.
+    derived,
+    /// A pending cluster stays pending. A rule ends that once it has a value for voters that are
+    /// all members, and not spares.
+    pending,
 };
 
-/// The membership that is wanted, as a whole: a member that is not listed leaves. A member that
-/// does not vote in `quorum` is a learner.
+/// The complete target of `node::async_change_membership`: the members and their quorum system. A
+/// member that is not listed leaves. A member that does not vote in `quorum` is a learner.
 template <class Quorum>
 struct wanted_membership {
     std::vector<wanted_member> members;  ///< in any order
@@ -59,16 +69,16 @@ struct wanted_membership {
     Quorum quorum;
     /// The configuration that this was made from, `at` in a report. If another one is the newest by
     /// then, the change is refused with membership_changed, unless the membership is already as
-    /// wanted. None: it replaces whatever there is.
+    /// wanted. If it is not set, the change replaces any configuration.
     log_id based_on{};
-    /// Asks nobody who it is. Otherwise each node that is new, or shall have another address, must
-    /// answer there first: a store that is not there would get a vote, and a wrong address would
-    /// cut a member off (Z74, Z80). Then a new member must be named with its store, and nobody
-    /// looks whether all members know the level.
+    /// Skips the check of the members' identities. Without it, each node that is new or gets
+    /// another address must first answer there, because otherwise an absent store would get a vote,
+    /// and a wrong address would cut a member off (Z74, Z80). With it, a new member must be named
+    /// with its store, and nothing checks that all members know the level.
     bool force = false;
     /// How many alternatives of the machine's command type may be used from then on: at most
-    /// `level_possible` of the report, and never fewer than now. 0: as many as now. There is no way
-    /// back to a program that knows fewer (doc/upgrading.md).
+    /// `level_possible` of the report, and never fewer than now. 0 keeps the present level. There
+    /// is no way back to a program that knows fewer (doc/upgrading.md).
     std::uint32_t level = 0;
     /// Pauses or resumes the autopilot; without a value it stays as it is. Needs the same level as
     /// zones.
@@ -76,21 +86,21 @@ struct wanted_membership {
     /// For the autopilot: the votes that it will give back. A change that leaves this empty keeps
     /// them, unless it changes the quorum system or its voters.
     codecs::field_of_0_3<std::vector<membership::lent_vote>> lent_votes{};
-    /// Whether `quorum` is an order, or gives way to the node's rule.
+    /// Whether `quorum` is used as given, or the node's rule replaces it.
     codecs::unencoded<system_source> source{};
 };
 
-/// How a change of the membership ended, or why there was none.
+/// The result of a membership change, or the reason why it was refused.
 struct change_report {
-    std::string text;  ///< one line for people: who decides now, or what is wrong
-    /// Where the configuration that decides now stands in the log; none if nothing was appended.
+    std::string text;  ///< one line: the resulting configuration, or the problem
+    /// The log index of the configuration that is now in effect, or 0 if nothing was appended.
     log_index index{};
     /// After node_not_found: why the node that answered at that address was refused, such as
     /// wrong_cluster or wrong_identity. `ok` if nothing answered there, or another store did.
     errc refusal = errc::ok;
 };
 
-/// A member, as the node that reports sees it.
+/// One member of a `membership_report`, with its reachability and replication progress.
 struct member_report {
     membership::member what;
     bool votes = false;  ///< in the configuration as it is now, also in the middle of a change
@@ -130,7 +140,7 @@ struct member_report {
     std::optional<std::uint32_t> level_known{};
     bool witness = false;  ///< it stores no command and never leads (doc/witnesses.md)
     std::string zone{};    ///< as the cluster has stored it; empty if it has none
-    bool spare = false;    ///< the autopilot may give it a voter's place (doc/autopilot.md)
+    bool spare = false;    ///< the autopilot may replace a voter by it (doc/autopilot.md)
     /// The zone from its last handshake, which the autopilot stores. Empty if unknown.
     std::string announced_zone{};
     /// It is connected and no witness, and it had no autopilot at its last handshake.
@@ -147,12 +157,12 @@ struct member_report {
     codecs::unencoded<std::vector<node_id>> missing_links{};
 };
 
-/// The membership, as this node knows it.
+/// The membership as this node knows it; the result of `node::async_membership`.
 template <class Quorum>
 struct membership_report {
     membership::configuration<Quorum> configuration;  ///< the newest one in this node's log
-    /// Where it stands. The index alone does not name it: if the entry is cut off, another
-    /// configuration may stand there tomorrow.
+    /// The entry of that configuration. Its index alone does not identify it, because after a
+    /// truncation another configuration may get the same index.
     log_id at{};
     bool committed = false;              ///< as far as this node knows
     bool leads = false;                  ///< this node leads, so it knows how far each member is
@@ -175,11 +185,11 @@ struct membership_report {
     term last_term{};  ///< of the entry at `last_index`; the two tell whose log is newer
     /// The members that were removed or replaced, as far back as this node's log reaches.
     codecs::unencoded<std::vector<member_id>> former_members{};
-    /// Who decided before the present quorum system did, if this node's log still has that.
+    /// The voters before the present quorum system, if this node's log still has that.
     codecs::unencoded<std::optional<membership::electorate<Quorum>>> former_voters{};
 
-    /// The membership as it is, to be altered and asked for. It is based on this report, so the
-    /// change is refused if another one comes first.
+    /// Returns the present membership, for you to edit and pass to a change. It is based on this
+    /// report, so the change is refused if another one comes first.
     wanted_membership<Quorum> wanted() const {
         wanted_membership<Quorum> w{{}, configuration.current.quorum, at};
         for (auto const& m : configuration.current.members)

@@ -27,12 +27,12 @@ enum class autopilot_state : std::uint8_t {
 /// The changes that an autopilot makes, most urgent first.
 enum class autopilot_action : std::uint8_t {
     readmit,      ///< a member's new disk replaces its old one
-    replace,      ///< a spare takes a dead voter's place
+    replace,      ///< a spare replaces a dead voter
     store_zones,  ///< the cluster stores the zones that members announce
     admit,        ///< a new server becomes a spare, or the voters return after a restore
-    spread,       ///< a spare takes a working voter's place, so that more zones may fail,
-                  ///< or because the vote was lent
-    remove,       ///< a silent spare leaves the cluster
+    /// a spare replaces a working voter, so that more zones may fail, or because the vote was lent
+    spread,
+    remove,  ///< a silent spare leaves the cluster
 };
 inline constexpr std::size_t autopilot_action_count = 6;
 
@@ -51,7 +51,7 @@ enum class server_health : std::uint8_t {
     new_disk,      ///< another store answers at its address, under its ID
 };
 
-/// These return the enumerator's name.
+/// Returns the name of a value of these enumerations.
 constexpr char const* to_string(autopilot_state s) {
     return std::array{
         "standby", "idle", "waiting", "changing", "paused", "blocked"}[static_cast<std::size_t>(s)];

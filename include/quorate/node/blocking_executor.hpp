@@ -21,8 +21,8 @@
 
 namespace quorate::inline v1 {
 
-/// Where calls may block: the executor of a thread_pool, or that of an io_context which a thread of
-/// its own runs.
+/// The executor for blocking work. It wraps the executor of a `thread_pool`, or of an `io_context`
+/// with its own thread.
 class blocking_executor {
     using pool = boost::asio::thread_pool::executor_type;
     using loop = boost::asio::io_context::executor_type;

@@ -11,15 +11,16 @@
 
 namespace quorate::inline v1 {
 
-/// A command that a node has applied.
+/// One applied command and its position in the log.
 template <class Command>
 struct change {
     entry_place at;
-    std::uint32_t level = 0;  ///< of the cluster then: what state_machine's use_level is told
+    std::uint32_t level = 0;  ///< the cluster's level then, as `use_level` receives it
     Command what;
 };
 
-/// `async_changes(after, confirm_after{5s}, token)`: if no command arrives within `wait`, the node
+/// Makes `node::async_changes` check with the leader if no command arrives within a given time. In
+/// `async_changes(after, confirm_after{5s}, token)`, if no command arrives within `wait`, the node
 /// asks the leader whether that is really so. Zero asks at once, and more than a year counts as one
 /// year. The call also fails when the node loses its leader.
 struct confirm_after {
@@ -30,12 +31,13 @@ struct confirm_after {
     duration wait;
 };
 
-/// What `node::async_changes` gives: commands, and not what they did. Who keeps a copy of the state
-/// applies them to a machine of the same type, which began with the state that was read. Otherwise
-/// a write that a machine refuses, or knows again, counts in the copy.
+/// The result of `node::async_changes`: applied commands, and the position from which to continue.
+/// It has the commands, not their effects. To keep a copy of the state, apply them to a machine of
+/// the same type that began with the state that was read. Otherwise the copy would include writes
+/// that the machine rejects or deduplicates.
 template <class Machine>
 struct changes {
-    log_position upto;  ///< go on from here, also if there is no command
+    log_position upto;  ///< pass it to the next call, even if there is no command
     std::vector<change<typename Machine::command>> commands;
 };
 

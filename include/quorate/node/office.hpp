@@ -9,14 +9,15 @@
 
 namespace quorate::inline v1 {
 
-/// A time in which a node led, as `node::async_lead` gives it. No program can know that it leads
-/// *now*: another node may have been elected since it looked. But it can bind what it does to its
-/// office (doc/leader_work.md):
+/// One period of a node's leadership, with its term and a fencing token. `node::async_lead` returns
+/// it. A program cannot know that its node is still the leader, because another may have been
+/// elected since. But it can tie its work to one period (doc/leader_work.md):
 ///
-/// - A command that names `term` is refused by a machine that compares it with the term of the
-///   command's own entry (placing_machine). It was forwarded to a later leader otherwise.
-/// - Whoever else is told `fence` refuses one whose index is lower than another that it has seen.
-///   A restored or recovered cluster has another UUID, and continues at higher indexes and terms.
+/// - Store `term` in a command, and let the state machine compare it with the term of the command's
+///   own entry (placing_machine). They differ if it was forwarded to a later leader.
+/// - Pass `fence` to an external system, which must reject a fence with a lower index than another
+///   that it has seen. A restored or recovered cluster has another UUID, and continues at higher
+///   indexes and terms.
 struct office {
     quorate::term term;
     log_position fence;
@@ -25,15 +26,17 @@ struct office {
 
 namespace until {
 
-/// This node leads, and has applied all that was committed before. `leading` holds sooner: a job
-/// that an earlier leader has done, and that is not applied here yet, would be done again
-/// (rule: office-begins-with-all-applied). It does not hold while the cluster is pending.
+/// The condition that this node is the leader and has applied all entries that were committed
+/// before its term. `leading` holds sooner, but then a job that an earlier leader has done may not
+/// be applied here yet, and would be done again (rule: office-begins-with-all-applied). It does not
+/// hold while the cluster is pending, or this node is in quarantine.
 inline constexpr condition in_office{[](node_status const& s, std::uint64_t) {
                                          return s.is_leader() && s.office_began && !s.pending &&
                                                 !s.quarantined;
                                      },
                                      0, false};
-/// The office is over, as soon as this node knows it: it need not know who leads next.
+/// Returns the condition that a period of leadership has ended. It holds as soon as this node knows
+/// that, even if it does not know the next leader.
 constexpr condition over(office const& o) {
     return {[](node_status const& s, std::uint64_t term) {
                 return !s.is_leader() || s.term.value != term;

@@ -18,26 +18,29 @@
 #include <string_view>
 #include <system_error>
 
-/// Reads that ask no leader, or not each time, and how what a program has seen travels from one
-/// node to the next (doc/applications.md).
+/// Monotonic reads and reads with bounded staleness, which rarely or never contact the leader
+/// (doc/applications.md).
 namespace quorate::inline v1 {
 
-/// `async_read(query, at_least{p}, token)`: the state has at least what `node::seen` covered. With
+/// Makes `node::async_read` see at least a given log position, for monotonic reads. In
+/// `async_read(query, at_least{p}, token)`, the state includes all that `node::seen` covered. With
 /// no position it is a plain read.
 struct at_least {
     log_position seen;
 };
-/// `async_read(query, within{200ms}, token)`: the state has every write that was acknowledged
+/// Makes `node::async_read` accept a state that is stale by at most a given time. In
+/// `async_read(query, within{200ms}, token)`, the state has every write that was acknowledged
 /// anywhere longer ago than this.
 struct within {
     duration age;
 };
 
-/// As a cookie or a header may have it: 32 hexadecimal digits, a dash, and the index.
+/// Formats a `log_position`, for example for a cookie or an HTTP header. The text has 32
+/// hexadecimal digits, a dash, and the index.
 inline std::string to_text(log_position const& p) {
     return codecs::concat({to_text(p.cluster), "-", p.at.value});
 }
-/// Total: nothing unless `to_text` gives this text.
+/// Parses a `log_position` that `to_text` has formatted. Returns nothing for any other text.
 inline std::optional<log_position> parse_position(std::string_view text) {
     log_position p;
     std::size_t const digits = 16;

@@ -39,23 +39,23 @@
 #include <utility>
 #include <vector>
 
-/// Before an upgrade: the old and the new program apply a copy of a real log, and the first command
-/// that they take otherwise is shown (doc/upgrading.md).
+/// Before an upgrade, the old and the new program replay a copy of a real log, and a comparison
+/// shows the first command that they execute differently (doc/upgrading.md).
 namespace quorate::inline v1 {
 
-/// What a machine did with a log, as checksums. An aggregate: write it to a file, and compare it
-/// with that of another program.
+/// The checksums of the results and states that `rehearse` produced. It is an aggregate, so you can
+/// write it to a file, and compare it with that of another program.
 struct rehearsal {
     struct step {
         log_index at;
         std::uint32_t result = 0;
     };
     std::vector<step> results;           ///< of each command
-    std::vector<step> states;            ///< behind these entries, and behind the last one
+    std::vector<step> states;            ///< after these entries, and after the last one
     std::uint32_t snapshot_version = 0;  ///< states of two versions are not compared
-    /// Behind this entry the node has saved another state than the machine has now: `apply` depends
-    /// on more than its commands, or has changed since. None: the states are the same, or the copy
-    /// has nothing to compare with.
+    /// The index of a snapshot that differs from the state that replaying the log produces. Then
+    /// `apply` depends on more than its commands, or has changed since. It is 0 if the states are
+    /// equal, or the copy has no snapshot to compare with.
     log_index unlike_saved{};
 };
 
@@ -203,8 +203,8 @@ inline failure upgrade(recovered_log const& log, driver::hosted_machine& machine
 
 namespace quorate::inline v1 {
 
-/// The first difference after an entry that both have applied, in one line; empty if there is
-/// none.
+/// Describes in one line the first difference after an entry that both rehearsals have applied. The
+/// text is empty if they agree.
 inline std::string difference(rehearsal const& before, rehearsal const& now) {
     auto const results = rehearsals::compare(before.results, now.results);
     if (results.different)
@@ -220,11 +220,12 @@ inline std::string difference(rehearsal const& before, rehearsal const& now) {
                            "doc/upgrading.md"});
 }
 
-/// Applies the log of a data directory to a machine, from the oldest state on that the directory
-/// has. Give it a copy of the directory: it is opened as by a node. The state is looked at behind
-/// each `state_each` entries, and compared with the newest one that the node has saved. Finally it
-/// is upgraded to this program's level, saved and loaded again, or else the error is
-/// machine_failed. The machines are default-constructed, unless a machine_factory is given.
+/// Replays the log in a copy of a data directory, to test a new version of a state machine before
+/// an upgrade. It begins at the oldest state in the directory. Pass a copy, because the directory
+/// is opened as by a node. The state is checksummed after every `state_each` entries, and compared
+/// with the newest one that the node has saved. Finally it is upgraded to this program's level,
+/// saved and loaded again, or else the error is machine_failed. The machines are
+/// default-constructed, unless a machine_factory is given.
 ///
 /// Blocks the calling thread. Errors: those of the start of a node, store_foreign (the directory is
 /// a witness's), option_invalid (`witness` is set, or the store of an `in_place_machine` has data).

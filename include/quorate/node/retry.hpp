@@ -32,15 +32,16 @@
 
 namespace quorate::inline v1 {
 
-/// What happens if a command is executed a second time.
+/// Whether a command is idempotent, and so may be retried after an unknown outcome.
 enum class repeatable : std::uint8_t {
     counts_twice,  ///< `add 1`
-    counts_once,   ///< `set to 5`, or a command that the machine knows again
+    counts_once,   ///< `set to 5`, or a command that the machine deduplicates
 };
 
-/// How long to wait before the same write, read or change is worth another try, after so many tries
-/// that failed before this one. Nothing if a retry cannot help, such as with command_too_large; nor
-/// after outcome_unknown, unless the command counts once. The pauses double, up to a second.
+/// Returns how long to wait before retrying after an error, or nothing if a retry cannot help. It
+/// applies to writes, reads and membership changes, and takes the number of tries that failed
+/// before this one. A retry cannot help after command_too_large, for example, or after
+/// outcome_unknown unless the command is idempotent. The pauses double, up to a second.
 inline std::optional<duration> pause_before_retry(error_code const& why,
                                                   repeatable r = repeatable::counts_twice,
                                                   unsigned attempt = 0) {
@@ -73,7 +74,7 @@ inline std::optional<duration> pause_before_retry(error_code const& why,
 
 namespace quorate::inline v1::retries {
 
-/// How long a write is repeated. Every std::chrono duration converts to it without an overflow.
+/// How long to retry a write. Every std::chrono duration converts to it without an overflow.
 struct time_limit {
     constexpr time_limit() = default;
     template <std::convertible_to<duration> Duration>
@@ -270,13 +271,14 @@ auto start(Node& node, Steps steps, time_limit patience, Token&& token) {
 
 namespace quorate::inline v1 {
 
-/// Proposes a command to this node, and again as long as a try may help (pause_before_retry) and
-/// `patience` lasts. If the node is destroyed meanwhile, the next try fails with not_running. A
-/// `Node` that is not exactly a `node` or a `threaded_node` must live until this completes.
+/// Proposes a command, and retries until it succeeds, a retry cannot help, or a time limit has
+/// passed. `patience` is that limit, and pause_before_retry gives the pauses. If the node is
+/// destroyed meanwhile, the next try fails with not_running. A `Node` that is not exactly a `node`
+/// or a `threaded_node` must live until this completes.
 ///
-/// Completes as `node::async_propose` does, with the outcome of the last try: whatever ends as
-/// rejected was not executed in any of them. Cancellation: ends a try as `async_propose` does, and
-/// a pause at once. A `patience` of more than a year, such as `duration::max()`, is a year.
+/// Completes as `node::async_propose` does, with the outcome of the last try. A rejected command
+/// was not executed in any of them. Cancellation: ends a try as `async_propose` does, and a pause
+/// at once. A `patience` of more than a year, such as `duration::max()`, is a year.
 template <class Node, class Token = typename Node::default_token>
 auto async_propose_until(Node& node, typename Node::command command, retries::time_limit patience,
                          repeatable kind = repeatable::counts_twice,
@@ -286,7 +288,7 @@ auto async_propose_until(Node& node, typename Node::command command, retries::ti
         std::forward<Token>(token));
 }
 
-/// The same for one alternative, with the result of its own `apply`.
+/// Proposes one alternative of the command, and completes with the result of its own `apply`.
 template <class Node, machines::typed_command<typename Node::machine_type> Command,
           class Token = typename Node::default_token>
 auto async_propose_until(Node& node, Command command, retries::time_limit patience,
@@ -297,7 +299,7 @@ auto async_propose_until(Node& node, Command command, retries::time_limit patien
         std::forward<Token>(token));
 }
 
-/// The same for a command that counts twice.
+/// Uses `repeatable::counts_twice`, so an unknown outcome is not retried.
 template <class Node, class Token>
     requires(!std::convertible_to<Token, repeatable>)
 auto async_propose_until(Node& node, typename Node::command command, retries::time_limit patience,

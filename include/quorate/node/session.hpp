@@ -121,13 +121,13 @@ private:
 
 namespace quorate::inline v1 {
 
-/// Writes of one client, each of which is executed once (machines/sessions.hpp). `Node` is a node
-/// of a machine `sessions<M>`, and must be alive at each call of `async_propose`.
+/// A client whose writes are executed exactly once, on a node that runs `sessions<M>`. `Node` is a
+/// node of a machine `sessions<M>`, and must be alive at each call of `async_propose`.
 ///
 ///     quorate::session orders{node};
 ///     auto const sum = co_await orders.async_propose(5, 10s, use_awaitable);
 ///
-/// Not to be used by several threads at once.
+/// Only one thread may use it at a time.
 template <class Node>
 class session {
     static_assert(
@@ -143,10 +143,10 @@ public:
     session(session const&) = delete;
     session& operator=(session const&) = delete;
 
-    /// Proposes a command, and again for as long as `patience` lasts. The first write opens the
-    /// session, and one after an unknown outcome first makes sure that nothing of that one is still
-    /// in flight. The session may be destroyed before this completes, and so may the node under the
-    /// rule of `async_propose_until`.
+    /// Proposes a command, and retries until `patience` has passed. The first write opens the
+    /// session, and a write after an unknown outcome first makes sure that the earlier one is no
+    /// longer in flight. The session may be destroyed before this completes, and so may the node
+    /// under the rule of `async_propose_until`.
     ///
     /// Signature: void(error_code, proposal_result<M>), or void(error_code) if that is void.
     /// Errors: those of `node::async_propose`. After outcome_unknown the command was executed once
@@ -159,7 +159,7 @@ public:
         return retries::start<proposal_result<wrapped>>(node_, steps{at_, std::move(c)}, patience,
                                                         std::forward<Token>(token));
     }
-    /// The same for one alternative of `command`, with the result of its own `apply`.
+    /// Proposes one alternative of `command`, and completes with the result of its own `apply`.
     template <machines::typed_command<wrapped> Command, class Token = typename Node::default_token>
     auto async_propose(Command c, retries::time_limit patience,
                        Token&& token = typename Node::default_token()) {

@@ -23,9 +23,9 @@
 
 namespace quorate::inline v1 {
 
-/// The decisions of a client that has many writes of one session in flight. Each write is executed
-/// at most once, in the order of `add`. This is a value without I/O, clock or commands, for one
-/// thread at a time. Its user keeps the commands, and after each event
+/// Decides what a client sends, retries and reports when many writes of one session are in flight.
+/// Each write is executed at most once, in the order of `add`. This is a value without I/O, clock
+/// or commands, for one thread at a time. Its user keeps the commands, and after each event
 ///
 /// 1. sends every attempt that `next` returns, and later reports it to `answered` or `failed`;
 /// 2. completes the writes that `next_failure` returns;
@@ -105,7 +105,7 @@ public:
         tidy();
     }
 
-    /// The next attempt to send, if there is one now.
+    /// Returns the next attempt to send, if there is one now.
     std::optional<attempt> next(instant now) {
         if (writes_.empty() || has_ended_ || now < paused_until_) return std::nullopt;
         if (!session_) {

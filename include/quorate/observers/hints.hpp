@@ -14,7 +14,7 @@
 
 namespace quorate::inline v1::observers {
 
-/// Writes a line to stderr, in one call, so that lines of several nodes do not mix.
+/// Writes a line to stderr in one call; the default output of `observers::log`.
 struct to_stderr {
     void operator()(std::string_view line) const {
         auto const text = codecs::concat({"quorate: ", line, "\n"});
@@ -22,12 +22,12 @@ struct to_stderr {
     }
 };
 
-/// Writes to stderr that a node has waited for others for five seconds, and for whom; that the
-/// members have different states; that a state machine may lose its settings, or that its snapshot
-/// has paused writes; that work has stalled, or a save has failed; and that a replica stops because
-/// of an error. Nothing else. It is the default: a program that names no observer would stand still
-/// without a word if an address is mistyped or a member was not started. `none` is silent, and
-/// `log` says more.
+/// The default observer, which prints only warnings to stderr. It reports that a node has waited
+/// for others for five seconds, and for whom; that the members have different states; that a state
+/// machine may lose its settings, or that its snapshot has paused writes; that work has stalled, or
+/// a save has failed; and that a replica stops because of an error. Without it, a program would
+/// hang silently if an address is mistyped or a member was not started. `none` prints nothing, and
+/// `log` prints more.
 struct hints {
     /// An observer that calls `log.write(std::string_view, events::severity)` instead of writing to
     /// stderr. The calls are on the node's strand, and must not throw. `log` must outlive the node.

@@ -26,8 +26,8 @@ namespace quorate::inline v1::observers {
 /// A call of the log store that takes this long is logged.
 inline constexpr std::chrono::milliseconds slow_disk_call{500};
 
-/// Writes a line for what an operator wants to know of a node: who leads, whom it waits for, who is
-/// refused, what becomes of snapshots, and when the disk is slow.
+/// Logs a line for each event that matters to an operator, such as a new leader, a refused peer or
+/// a slow disk.
 ///
 ///     struct my_policies : quorate::default_policies {
 ///         using observer = quorate::observers::log<>;

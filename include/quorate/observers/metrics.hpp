@@ -26,7 +26,7 @@
 namespace quorate::inline v1::observers {
 
 /// Counts what happens at a node. The program keeps the numbers, and `to_prometheus` writes them;
-/// doc/metrics.md lists them.
+/// doc/reference/metrics.md lists them.
 ///
 /// It does not hear `state_changed` and `opening`, because the status has the same numbers.
 class metrics {

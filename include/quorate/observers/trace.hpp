@@ -61,7 +61,7 @@ private:
     std::string line_;
 };
 
-/// Writes each event as one line of JSON, for programs. doc/metrics.md lists the fields.
+/// Writes each event as one line of JSON, for programs. doc/reference/metrics.md lists the fields.
 ///
 /// `Write` is a function of yours. It is called with a line and its '\n', on the node's strand, so
 /// it must not wait for long. If it also has a function `unix_ms()`, each line has that time. If it

@@ -20,11 +20,12 @@ namespace quorate::inline v1 {
 
 /// The settings of an autopilot. Give all servers the same ones, except for the zone.
 struct autopilot_options {
-    /// How long a server must be steady before the autopilot relies on it, and the least pause
-    /// between two changes. From 100 ms to one hour; it should be several election timeouts.
+    /// How long a server must have responded before the autopilot relies on it, and the shortest
+    /// pause between two changes. From 100 ms to one hour; it should be several election timeouts.
     duration stable_after = std::chrono::seconds{10};
-    /// How long a voter must fail before a spare takes its place. From `stable_after` to one year.
-    /// Too short: a mere restart costs the voter its place. Too long: the cluster has no margin.
+    /// How long a voter must fail before a spare replaces it. From `stable_after` to one year. If
+    /// it is too short, a voter is replaced during a mere restart. If it is too long, the cluster
+    /// tolerates fewer failures for that long.
     duration dead_after = std::chrono::minutes{5};
     /// How long a spare must be silent before it is removed. From `dead_after` to one year, or 0
     /// for never. A removed server needs an empty directory to join again.
@@ -35,7 +36,7 @@ struct autopilot_options {
     std::string zone{};
 };
 
-/// Success, or option_invalid with the name of the option that is out of its bounds.
+/// Checks an `autopilot_options`, and returns a `failure` that names an invalid option.
 inline failure validate(autopilot_options const& o) {
     using namespace std::chrono_literals;
     auto const bad = [](std::string text) {

@@ -35,12 +35,13 @@ struct leased_head {
 
 namespace quorate::inline v1 {
 
-/// Decides as `Rule` does, and lets the leader answer reads without asking anybody: for so long
-/// after it has made its newest committed entry. So whoever leads next commits nothing before that
-/// time is over, and a quarter of it more (core/detail/lease.hpp, doc/applications.md).
+/// Adds a leader lease to a quorum system, so that the leader serves reads without contacting other
+/// nodes. It has the quorums of `Rule`. The lease lasts for a fixed time after the leader created
+/// its newest committed entry. The next leader commits nothing until that time, plus a quarter of
+/// it, has passed (doc/applications.md).
 ///
-/// This trusts clocks: none may run a tenth too fast or too slow, nor stand still while the machine
-/// sleeps. So the node needs a clock that counts sleep, such as `clocks::boottime`.
+/// This relies on clocks: none may run 10 % too fast or too slow, or stop while the host is
+/// suspended. So the node needs a clock that counts suspended time, such as `clocks::boottime`.
 template <encodable_quorum Rule>
 class leased : public quorums::composed_name<quorums::leased_head, Rule> {
     static_assert(!quorums::lease_holder<Rule>, "leased: the inner system already has a lease");
@@ -52,20 +53,22 @@ public:
     static constexpr duration lease_max = std::chrono::seconds{10};
 
     constexpr leased() = default;
-    /// `lease`: 0 to 10 s; 0: no lease. Otherwise a constant expression does not compile, and a
-    /// call at run time throws std::invalid_argument. There is no conversion from a rule alone: it
-    /// would end the lease unnoticed.
+    /// Creates a value, and throws or fails to compile if the arguments are invalid. `lease` must
+    /// be between 0, which means no lease, and 10 s. Otherwise a constant expression does not
+    /// compile, and a call at run time throws std::invalid_argument. There is no conversion from a
+    /// rule alone: it would end the lease unnoticed.
     constexpr leased(Rule rule, duration lease) : rule_{std::move(rule)}, lease_{lease} {
         if (!is_lawful(lease))
             quorums::refuse(std::invalid_argument{"leased: a lease must be 0 to 10 seconds"});
     }
-    /// leased<majority>::of(members, 750ms): the inner rule over these members.
+    /// Creates a system from its members. For example, `leased<majority>::of(members, 750ms)`.
     template <quorums::member_list R = quorums::braced_ids>
         requires quorums::made_of<Rule, R>
     static constexpr leased of(R const& members, duration lease) {
         return leased{Rule::of(members), lease};
     }
-    /// For values from outside: nothing if the precondition does not hold.
+    /// Creates a system from unchecked input, or returns nothing if that is invalid. The arguments
+    /// must meet the constructor's precondition.
     static constexpr std::optional<leased> make(Rule rule, duration lease) {
         if (!is_lawful(lease)) return std::nullopt;
         return leased{std::move(rule), lease};
@@ -85,7 +88,7 @@ public:
     constexpr bool commits(slot_set acked) const { return quorate::commits(rule_, acked); }
     constexpr bool elects(slot_set votes) const { return quorate::elects(rule_, votes); }
     constexpr bool symmetric() const { return quorums::is_symmetric(rule_); }
-    /// The largest index that a commit quorum holds (commit_index.hpp).
+    /// Returns the highest log index that a commit quorum has stored.
     template <quorums::held_by_slot Held>
     constexpr std::uint64_t commit_index(Held const& held) const {
         return quorums::commit_index(rule_, held);
@@ -98,13 +101,14 @@ public:
         return x.rule_ == y.rule_ && x.lease_ == y.lease_;
     }
 
-    /// "leased(kind)"
+    /// Returns the name of the type, including the names of its parts. For example,
+    /// `leased(majority)`.
     std::string kind() const { return "leased(" + kind_of(rule_) + ')'; }
     void encode(writer& out) const {
         quorums::encode_quorum(out, rule_);
         out.u64(static_cast<std::uint64_t>(lease_.count()));
     }
-    /// Total.
+    /// Reads what `encode` wrote, or returns nothing if the bytes are invalid.
     static std::optional<leased> decode(reader& in) {
         auto rule = quorums::decode_quorum<Rule>(in);
         auto const lease = in.u64();

@@ -239,7 +239,7 @@ concept yields_temporary_zones =
 
 namespace quorate::inline v1 {
 
-/// Makes a quorum system from a function that says which sets of voters are quorums.
+/// Makes a quorum system from a function that says which sets of voters are quorums. For example:
 ///
 ///     constexpr auto rule = rule_of({1, 2, 3}, [](votes v) { return v.has(1) && v.count() > 1; });
 ///

@@ -22,9 +22,10 @@
 
 namespace quorate::inline v1::sim {
 
-/// O20: steady writes starve nothing (rule: disk-is-shared). A client writes several times in each
-/// sync and does not wait for replies, so the disks of three nodes are never idle. Meanwhile a
-/// follower restarts with a long log, and watchers read the log from its beginning.
+/// A simulated run that checks that continuous writes starve nothing (rule: disk-is-shared). A
+/// client writes several times in each sync and does not wait for replies, so the disks of three
+/// nodes are never idle. Meanwhile a follower restarts with a long log, and watchers read the log
+/// from its beginning.
 ///
 ///     std::string violation = quorate::sim::steady_load<my_subject>{seed}.run();
 ///

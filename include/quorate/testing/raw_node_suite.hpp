@@ -318,9 +318,9 @@ private:
     std::string finding_;
 };
 
-/// Runs three copies of a program under kills, power failures and a faulty network, in simulated
-/// time (doc/raw_node.md). The test program must define `fsync` and `fdatasync` to call
-/// `simulated_sync`.
+/// Tests the storage and the loop around a `raw_node`. Runs three copies of a program under kills,
+/// power failures and a faulty network, in simulated time (doc/raw_node.md). The test program must
+/// define `fsync` and `fdatasync` to call `simulated_sync`.
 ///
 /// Returns the first finding, with its seed; nothing if the program passes. It replaces the folder
 /// `raw_node_suite` in `directory`, and leaves it there after a finding. It throws if it cannot

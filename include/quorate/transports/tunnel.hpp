@@ -17,9 +17,9 @@
 
 namespace quorate::inline v1::transports {
 
-/// One connection of a node, as bytes that the program carries over a stream of its own, such as a
-/// gRPC call (doc/own_policies.md). What `read` returns must reach `write` of the peer's tunnel,
-/// complete and in order.
+/// Carries one connection of a node over any byte stream, such as a gRPC call
+/// (doc/own_policies.md). What `read` returns must reach `write` of the peer's tunnel, complete and
+/// in order.
 ///
 /// It is one end of a socket pair, whose buffers bound the bytes that wait. One thread may read
 /// while another writes, and any thread may close. It may outlive its node.

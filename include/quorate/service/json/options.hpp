@@ -14,7 +14,7 @@ enum class json_integers : std::uint8_t {
     text,  ///< as strings, because JavaScript rounds numbers above 2^53
 };
 
-/// The bounds of `from_json`. A text that exceeds one fails with request_too_large.
+/// The limits on the input of `from_json`. A text that exceeds one fails with request_too_large.
 struct json_limits {
     std::size_t text_bytes_max = 16U << 20U;
     /// Values, keys and brackets. Each takes about 24 bytes while the text is read.

@@ -33,17 +33,18 @@ public:
     watch_keys(watch_keys const&) = delete;
     watch_keys& operator=(watch_keys const&) = delete;
 
-    /// Only a hash is kept. A text and a number are different keys; integer types are not.
+    /// Adds a key. Only a hash is kept. A text and a number are different keys; integer types are
+    /// not.
     void add(std::string_view key) { hashes_.push_back(std::hash<std::string_view>{}(key)); }
     template <std::integral Integer>
     void add(Integer key) {
         hashes_.push_back(static_cast<std::uint64_t>(key));
     }
-    /// For keys that are unknown without the state.
+    /// Adds all keys. Use it if the keys are unknown without the state.
     void add_all() { has_all_ = true; }
 
     bool has_all() const { return has_all_; }
-    /// Equal keys have equal hashes within one process.
+    /// Returns the hashes of the keys. Equal keys have equal hashes within one process.
     std::vector<std::uint64_t> const& hashes() const { return hashes_; }
 
 private:

@@ -20,7 +20,7 @@
 #include <utility>
 #include <vector>
 
-/// A command line as a table of flags, from which its parser and its help follow. Pure.
+/// A command line as a table of flags, from which its parser and its help follow.
 namespace quorate::inline v1::service {
 
 /// What `--version` prints for a program that is released with quorate.

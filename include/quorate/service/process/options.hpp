@@ -39,7 +39,7 @@ struct stop_options {
     std::chrono::milliseconds timeout{10'000};
 };
 
-/// The values of the flags in standard_flags.hpp, whose help describes them. An empty string means
+/// The values of the standard flags of a server (doc/reference/flags.md). An empty string means
 /// that the flag was not given.
 struct process_options {
     /// Marks a time whose default `complete_options` derives from the election timeout.

@@ -25,9 +25,10 @@ struct chosen_policies {
 
 namespace quorate::inline v1 {
 
-/// What a program adds to `serve`. The functions run on the thread that has called `serve`, after
-/// the flags were read; `configure` and `use_node` only if a server is started. If one throws
-/// during the start, the text of the exception is logged, and the exit code is 1.
+/// A program's additions to `serve`, such as its own flags. The functions run on the thread that
+/// has called `serve`, after the flags were read; `configure` and `use_node` only if a server is
+/// started. If one throws during the start, the text of the exception is logged, and the exit code
+/// is 1.
 template <class M, class Choice = serve_policies>
 struct serve_options {
     using policies = typename service::chosen_policies<Choice>::type;

@@ -14,9 +14,10 @@
 
 namespace quorate::inline v1 {
 
-/// The policies of `serve`. A cluster begins with a majority, and `quoratectl system` can change
-/// that to any tree of thresholds. To choose another quorum system, log store or term policy,
-/// derive a type and name that policy in it. The executor and the observer must stay.
+/// The default policies of `serve`. Derive from it to replace one of them. A cluster begins with a
+/// majority, and `quoratectl system` can change that to any tree of thresholds. To choose another
+/// quorum system, log store or term policy, derive a type and name that policy in it. The executor
+/// and the observer must stay.
 struct serve_policies : default_policies {
     using quorum = one_of<majority, threshold_tree>;
     using observer = service::server_observer;
