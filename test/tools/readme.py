@@ -7,8 +7,9 @@ Every block of C++ or Python follows a line <!-- from PATH --> and is part of th
 builds: its pieces, divided by lines that hold only `// ...`, are whole lines of it, in this order.
 A piece may be indented differently, because a block in a list is. Every link to a file of the
 repository leads to one, and to a heading that it has, also in the READMEs below test/. The tables
-of doc/README.md have each page once. Each other block of the README follows a line
-<!-- run by PATH --> that names its test. example/README.md lists each example. Only the
+of doc/README.md have each page for users once, and no other. A page for contributors has a link in
+that index or in its folder's README. example/README.md lists each example and its README. Each
+other block of the README follows a line <!-- run by PATH --> that names its test. Only the
 changelog, the upgrade page and the formats name commits and old versions of quorate."""
 import functools
 import pathlib
@@ -21,14 +22,16 @@ from collections.abc import Iterator
 import reference_page
 from repository import REFERENCE, ROOT, blank, files_matching, find, pages, report, unique_anchor
 
-INDEX = "doc/README.md"
+INDEX, EXAMPLES = "doc/README.md", "example/README.md"
+FOR_CONTRIBUTORS = ("doc/contributing/", "doc/design.md", "include/", "test/")
+LINK = re.compile(r"\]\(([^)#:\s]*)(?:#([^)\s]*))?\)")
 PROGRAM = (r"^(?: *<!-- from (?P<source>\S+) -->\n+)?"
            r" *```(?:cpp|python)\n(?P<code>(?:.*\n)*?) *```$")
 FENCED = re.compile(r"(?m)(?:<!-- run by (?P<test>\S+) -->\n)?"
                     r"^ *```(?P<language>.*)\n(?P<code>(?:.*\n)*?) *```$")
 INDENTED = re.compile(r"(?<=\n\n)(?: {4}.*\n)+")
 GAP = re.compile(r"(?m)^ *// \.\.\.\n")
-MAY_HAVE_HISTORY = files_matching("doc/changelog.md", "doc/upgrading.md", "doc/formats/")
+MAY_HAVE_HISTORY = files_matching("doc/changelog.md", "doc/upgrading.md", "doc/**/formats/")
 # Twelve digits are left to the versions of Go modules, which the speed page names.
 COMMIT = r"(?<![\w./-])(?=\d*[a-f])(?=[a-f]*\d)(?:[0-9a-f]{7,10}|[0-9a-f]{40})\b(?!\.\.\.|-)"
 # A number such as 0.2 is a version only after these words, and without a unit.
@@ -76,7 +79,7 @@ def anchors_of(path: pathlib.Path) -> set[str]:
 
 
 def check_links(page: str, text: str) -> Iterator[str]:
-    for target, anchor in re.findall(r"\]\(([^)#:\s]*)(?:#([^)\s]*))?\)", text):
+    for target, anchor in LINK.findall(text):
         to = (ROOT / page).parent / target if target else ROOT / page
         if not to.exists():
             yield f"{page}: leads to {target}, which does not exist"
@@ -94,12 +97,27 @@ def is_run_by(test: str | None, commands: str) -> bool:
     return "README.md" in script
 
 
-def check_index(text: str) -> Iterator[str]:
-    tables = "\n".join(re.findall(r"(?m)^\|.*$", text))
-    for page in pages():
-        count = tables.count(f"]({posixpath.relpath(page, 'doc')})")
-        if page not in ("README.md", INDEX) and count != 1:
-            yield f"{INDEX}: its tables have {page} {count} times, and not once"
+def targets_of(page: str, text: str) -> list[str]:
+    """The files to which the links in a part of a page lead, by their paths from the root."""
+    return [posixpath.normpath(posixpath.join(posixpath.dirname(page), target))
+            for target, _ in LINK.findall(text) if target]
+
+
+def check_index(texts: dict[str, str]) -> Iterator[str]:
+    in_tables = targets_of(INDEX, "\n".join(re.findall(r"(?m)^\|.*$", texts[INDEX])))
+    for page in sorted(texts.keys() - {"README.md", INDEX}):
+        if page.startswith(FOR_CONTRIBUTORS):
+            parents = [INDEX, f"{posixpath.dirname(page)}/README.md"]
+        elif page.startswith("example/") and page != EXAMPLES:
+            parents = [EXAMPLES]
+        else:
+            parents = []
+        expected = 0 if parents else 1
+        if (count := in_tables.count(page)) != expected:
+            yield f"{INDEX}: its tables have {page} {count} times, and not {expected}"
+        if parents and not any(page in targets_of(parent, texts.get(parent, ""))
+                               for parent in parents):
+            yield f"{parents[0]}: has no link to {page}"
 
 
 def check_readme(text: str) -> Iterator[str]:
@@ -130,8 +148,8 @@ def check_history(page: str, text: str) -> Iterator[str]:
 
 def main() -> int:
     texts = pages()
-    problems = [*check_readme(texts["README.md"]), *check_index(texts[INDEX]),
-                *check_examples(texts["example/README.md"])]
+    problems = [*check_readme(texts["README.md"]), *check_index(texts),
+                *check_examples(texts[EXAMPLES])]
     for page, text in texts.items():
         problems += [*check_blocks(page, text), *check_links(page, text),
                      *check_history(page, text)]
