@@ -2,9 +2,9 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
 # Alerts for clusters of quorate nodes. Each cluster is a job of its own, whose name begins with
-# "quorate" (prometheus.yml). severity "page": clients suffer now, or would at the next failure;
-# "ticket": it can wait for the morning. The manual's lists of remedies are generated from this
-# file, so their links are relative to doc/.
+# "quorate" (prometheus.yml). The severity "page" means that clients are affected now, or would be
+# at the next failure. A "ticket" can wait for working hours. The manual's lists of remedies are
+# generated from this file, so their links are relative to doc/.
 groups:
   - name: quorate
     rules:
@@ -30,10 +30,10 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "{{ $labels.instance }} is down, or keeps restarting"
-      # It runs without its cluster: it has stopped by itself, lost its disk, or reaches nobody.
+      # The process runs, but its node has stopped, has lost its disk, or reaches no peer.
       # Remedy: Run `quoratectl status`. If the state is `stopped`, check for a full or broken disk,
       # and restart. If it is `waiting`, the disk is empty:
-      # [replace the member](membership_howto.md#replacing-a-member-that-lost-its-disk). Otherwise,
+      # [replace the member](autopilot.md#replacing-a-member-that-lost-its-disk). Otherwise,
       # the node's peers are unreachable or refuse it.
       - alert: QuorateNodeAlone
         expr: >
@@ -84,7 +84,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }} serves no clients until it has its voters; run quoratectl members"
       # Only a service that names its rule has this metric.
-      # Remedy: The cluster decides by another quorum system than the program's rule, as after a
+      # Remedy: The cluster uses another quorum system than the program's rule gives, as after a
       # [fallback](site_loss.md). Once the servers allow the rule, run `quoratectl rule` with the
       # IDs of all voters.
       - alert: QuorateRuleNotInEffect
@@ -138,7 +138,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot connect to server {{ $labels.peer }}, although both run; see their logs"
       # Remedy: A server was bootstrapped by mistake. Erase its directory, and
-      # [replace the member](membership_howto.md#replacing-a-member-that-lost-its-disk).
+      # [replace the member](autopilot.md#replacing-a-member-that-lost-its-disk).
       - alert: QuorateTwoClusters
         # If a target has a label "cluster", Prometheus renames ours.
         expr: >
@@ -160,9 +160,9 @@ groups:
         annotations:
           summary: "{{ $labels.instance }}: client requests have been failing for minutes"
       # Remedy: Look for slow syncs and packet loss, or raise
-      # [the election timeout](options.md#timeouts).
+      # [the election timeout](configuration.md#timeouts).
       - alert: QuorateManyElections
-        # To restart five nodes takes up to five. A host counts the elections of all its groups.
+        # Restarting five nodes causes up to five elections. A host counts those of all groups.
         expr: >
           sum by (job) (increase(quorate_elections_won_total[1h])) > 6
           unless on (job) quorate_host_groups
@@ -206,7 +206,7 @@ groups:
       # that for [a loaded state](repair.md#a-loaded-state-has-another-digest). The alert lasts
       # until the node that found the difference restarts.
       - alert: QuorateStatesDiffer
-        # A host's number is a gauge, because it falls when a replica leaves.
+        # On a host, the metric is a gauge, because it falls when a replica leaves.
         expr: >
           quorate_snapshot_differences_total > 0
           or quorate_host_state_differences > min_over_time(quorate_host_state_differences[1h])
@@ -275,7 +275,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses new sessions; run quoratectl limit-sessions"
       # Remedy: Synchronize the clocks, including that of Prometheus. A wrong clock can evict
-      # sessions that are in use, and makes the keys of `kv` expire early.
+      # sessions that are in use, and makes leases and deadlines expire early.
       - alert: QuorateClockAhead
         expr: max by (job) (quorate_kv_time_seconds or quorate_service_time_seconds) - time() > 5
         for: 5m
@@ -283,7 +283,7 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: a clock is or was {{ $value | humanizeDuration }} ahead"
       # Remedy: Synchronize the clocks, including that of Prometheus. A wrong clock can evict
-      # sessions that are in use, and makes the keys of `kv` expire early.
+      # sessions that are in use, and makes leases and deadlines expire early.
       - alert: QuorateClockWrong
         expr: >
           abs(quorate_service_time_seconds - timestamp(quorate_service_time_seconds)) > 5
