@@ -6,11 +6,11 @@
 A comment cites a rule by its name, `(rule: own-term-commits)`, and a case by its number, Z35; what
 else belongs there follows the name, `(rule: outsiders-campaign; Z60)`. This fails on
 
- - a rule without an entry in doc/contributing/rules.md, and an entry that no header or no test
+ - a rule without an entry in doc/contributing/rules/, and an entry that no header or no test
    cites: a search for `rule: its-name` leads from the page to both;
  - a citation in another form, which a search would miss;
  - a case without a line in test/mutants/cases.txt;
- - a file, or a name in a file, that either names in backticks and that is not there;
+ - a file, or a name in a file, that a rule or a case names in backticks and that is not there;
  - a path in test/ that a page, a comment or a script names, and that is not there;
  - a page that the code names, and that is not there;
  - a message that names a page, unless test/tools/message_topics.txt has its topic, and that is
@@ -25,7 +25,7 @@ from readme import anchors_of
 from repository import (COMMENT_OR_LITERAL, ROOT, files_matching, find, report, source_files,
                         without_comments)
 
-RULES, CASES = "doc/contributing/rules.md", "test/mutants/cases.txt"
+RULES, CASES = "doc/contributing/rules/", "test/mutants/cases.txt"
 TOPICS = "test/tools/message_topics.txt"
 # The first two are no text, and the last explains what it looks for.
 NOT_READ = files_matching("doc/pictures/*.png", "test/fuzz/corpus/", "test/tools/citations.py")
@@ -55,12 +55,21 @@ def check_entries(page: str, known: list[str], cited: list[tuple[str, str]]) -> 
     yield from (f"{place}: {page} has no {name}" for place, name in cited if name not in known)
 
 
+def rule_pages(files: Files) -> list[str]:
+    return [name for name in files if name.startswith(RULES)]
+
+
+def defined_rules(files: Files) -> list[str]:
+    return [rule for page in rule_pages(files)
+            for rule in re.findall(r"(?m)^### ([\w-]+)$", files[page])]
+
+
 def check_rules(rules: list[str], files: Files) -> Iterator[str]:
     for place, citation in find_all(r"(\((?i:rules?):.?[\w-]*)", files):
         if not re.fullmatch(r"\(rule: [\w-]+", citation):
             yield f"{place}: write (rule: its-name), one rule, on one line"
     cited = find_all(r"\(rule: ([\w-]+)", files)
-    yield from check_entries(RULES, rules, cited + find_all(r"rules\.md#([\w-]+)", files))
+    yield from check_entries(RULES, rules, cited)
     for folders in (("include/", "example/"), ("test/",)):
         here = {name for place, name in cited if place.startswith(folders)}
         yield from (f"{RULES}: nothing in {folders[0]} cites {name}" for name in rules
@@ -80,7 +89,7 @@ def check_names(files: Files) -> Iterator[str]:
     # CASES does not count, or else it would vouch for its own names.
     code = [name for name in files if not name.startswith("doc/") and name != CASES]
     found: set[str] = set()
-    for page in (RULES, CASES):
+    for page in (*rule_pages(files), CASES):
         for place, match in find(rf"{PATH}(?:\s+\(((?:{NAME}(?:,\s+)?)+)\))?", page, files[page]):
             paths = [start + match[1] for start in BEFORE_PATHS if start + match[1] in files]
             if not paths:
@@ -131,7 +140,7 @@ def check_pages(files: Files, table: str) -> Iterator[str]:
 def main() -> int:
     files = {name: "" if name in NOT_READ else path.read_text(errors="replace")
              for name, path in source_files().items()}
-    rules = re.findall(r"(?m)^### ([\w-]+)$", files[RULES])
+    rules = defined_rules(files)
     cases = re.findall(r"(?m)^(Z\d+[a-z]?) ", files[CASES])
     problems = [*check_rules(rules, files),
                 *check_entries(CASES, cases, find_all(r"\b(Z\d{2,}[a-z]?)\b", files)),
