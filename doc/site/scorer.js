@@ -8,7 +8,7 @@
 const asked = (new URLSearchParams(window.location.search).get("q") || "").trim().toLowerCase();
 var Scorer = {
     score: ([page, title, part, , score]) => {
-        const isLookedUp = /^(reference|formats|contributing)\//.test(page);
+        const isLookedUp = /^(reference|contributing)\//.test(page);
         if (part) return score + (page === "concepts" ? 300 : isLookedUp ? 50 : 100);
         if (title.toLowerCase().includes(asked)) return score + (isLookedUp ? 100 : 200);
         return isLookedUp ? 1 : score;

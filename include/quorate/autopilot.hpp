@@ -34,6 +34,22 @@ namespace quorate::inline v1 {
 /// stops. All functions may be called from any thread. It may be destroyed before or after its
 /// node, but before the node's execution context. Destroy a node's autopilot before you construct
 /// the next one.
+///
+/// Among spares, it chooses those with which the cluster survives most failures, and then one in
+/// the dead voter's zone. It tries every choice for up to nine voters and spares; a larger cluster
+/// may improve in several steps, or miss the best choice.
+///
+/// A server that keeps crashing counts as failed until it has worked for `stable_after`, and only
+/// then does its priority make it the leader. After a change fails, the server that it needed is
+/// not tried again for a time that doubles, from twice `stable_after` to twice `dead_after`.
+///
+/// An address may have passed to another cluster's server. So an empty server compares IDs and
+/// addresses, and joins a cluster only if one of these holds:
+///
+/// - The cluster's list has all other servers of its own list, or is a part of its own list.
+/// - A server of its list is a member, and either lists it too or has no list.
+/// - Most of the other servers of its list are members.
+/// - The cluster has no list, and an operator adds the server.
 template <class Node>
 class autopilot {
 public:

@@ -40,6 +40,26 @@ namespace quorate::inline v1 {
 ///
 /// Every `async_` function takes a completion token, and has the signature void(error_code). For an
 /// error, `message_of` says what is wrong. Handlers are called as those of `node` are.
+///
+/// To save messages, a follower without readers learns of a commit only from the next write or
+/// heartbeat. Its state machine and status may lag by four heartbeat intervals more than those of a
+/// single node, or by a third of an election timeout if that is shorter. It stores and acknowledges
+/// entries without delay. If the leader fails meanwhile, it applies the write after the next
+/// election. A follower learns of each commit at once:
+/// - for a linearizable read or a backup;
+/// - while a `within` or `at_least` read, a watch or `async_changes` waits, and for 60 election
+///   timeouts after the call;
+/// - for an election timeout after it has forwarded a write;
+/// - while an `async_wait` waits whose condition `depends_on_writes`.
+///
+/// The first such call catches up in one round trip to the leader, but a `within` read does not
+/// wait for that if the state is recent enough. Membership changes are never delayed, and followers
+/// learn of a deadline as soon as it has fired at the leader.
+///
+/// A group becomes idle one heartbeat interval after a single write. After several writes, it waits
+/// up to four intervals for the next, unless more than half of `awake_groups_max` groups are awake.
+/// With three replicas, a write takes 8 messages in an idle group, and about 4 in a busy one. Each
+/// follower with readers adds 2.
 template <class Machine, class Policies>
 class host {
     using engine_type = hosting::host_engine<Policies>;

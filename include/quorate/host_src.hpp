@@ -26,6 +26,30 @@
 /// QUORATE_SEPARATE_COMPILATION and QUORATE_SEPARATE_HOST everywhere. The CMake target
 /// `quorate::hosted` does that (doc/compile_time.md). With only the first macro, this file compiles
 /// the engine of the hosts' nodes, and each file that has a host compiles the rest.
+///
+/// For a `quorate::host<M, my::policies>`, write this in place of `quorate::hosted`:
+///
+///     quorate_add_engine(TARGET main POLICIES "quorate::hosting::hosted_policies<my::policies>"
+///         HEADER quorate/host.hpp policies.hpp)
+///     target_compile_definitions(main PUBLIC QUORATE_SEPARATE_HOST)
+///
+/// Without CMake, define both macros everywhere. In one file, include `quorate/driver/engine.hpp`
+/// and `quorate/hosting/host_engine.hpp`, and instantiate `hosting::host_engine<P>` and
+/// `driver::engine<hosting::hosted_policies<P>>`. An undefined reference with
+/// `[abi:if_undefined_link_quorate_hosted_or_add_engine]` means that this file is missing.
+///
+/// With QUORATE_SEPARATE_HOST, these uses need one more header:
+///
+/// - `restore_host` with custom policies: `quorate/backups/host_restorer.hpp`
+/// - `salvage_group` with custom policies: `quorate/backups/group_salvage.hpp`
+/// - recovering groups with custom policies: `quorate/hosting/group_recovery.hpp`
+/// - the policies of a node that uses `host::transport_for`: `quorate/hosting/links.hpp`
+///
+/// A file whose only `server` is for a host with the default policies can also define
+/// QUORATE_SEPARATE_HOST_SERVER before its includes. It then skips the code for operators'
+/// requests, which `quorate::hosted` contains. An undefined reference with
+/// `[abi:if_undefined_remove_quorate_separate_host_server]` means that the file has another kind
+/// of server.
 namespace quorate::inline v1 {
 
 template class driver::engine<hosting::hosted_policies<default_policies>>;

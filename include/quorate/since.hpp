@@ -34,6 +34,13 @@ struct release {
 /// Where the field is absent, as in data of an earlier release, it is `T{}`. So a node does not
 /// start if a default member initializer gives it another value. A value with only such defaults
 /// has the encoding of the earlier release.
+///
+/// The upgrade to the release resets the field in the state. For that, each node runs `save` twice
+/// and discards the bytes. If a new field was set, it saves the state into memory, and loads it
+/// into a fresh state machine. An aggregate with neither `since` fields nor `save` skips the reset.
+/// Commands and queries wait meanwhile. After three election timeouts, the leader may transfer its
+/// leadership to a member that has finished. A forwarded write that waits longer than
+/// `forward_timeout` fails with outcome_unknown.
 template <unsigned Release, class T>
 class since {
     static_assert(2 <= Release && Release <= 128,

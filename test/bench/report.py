@@ -1,12 +1,12 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Puts the figures of a benchmark into doc/speed.md, with pictures, and some into the README.
+"""Draws the pictures of a benchmark, and rewrites the tables of throughput that the pages have.
 
     test/bench/run && python3 test/bench/report.py build/bench/run.txt
 
-The run needs any of the parts throughput, open_loop and long_links. The README's table also needs
-the part stock, with Aeron.
+The run needs any of the parts throughput, open_loop and long_links. The tables of README.md and
+doc/speed.md also need the part stock, with Aeron; those of test/bench/README.md do not.
 """
 import json
 import math
@@ -25,11 +25,11 @@ REGIONS_PICTURE = "doc/pictures/regions.svg"
 DURABLE = "3 nodes, WAL"
 MEMORY = "3 nodes, memory store"
 PEER = "cowsql/raft, on disk"
-CLIENTS = {  # in the README: quorate's subject, and the peers with their names there
+CLIENTS = {  # in doc/speed.md: quorate's subject, and the peers with their names there
     "In the leader": (DURABLE, {PEER: "cowsql/raft"}),
     "Remote": ("stream", {"aeron": "Aeron Cluster", "etcd-grpc": "etcd"}),
 }
-TABLES = (  # in doc/speed.md: the subjects of each table, with their headings
+TABLES = (  # in test/bench/README.md: the subjects of each table, with their headings
     {DURABLE: "Writes/s on disk", PEER: "cowsql/raft writes/s on disk"},
     {MEMORY: "Writes/s in memory", "reads at the leader": "Reads/s at the leader"},
 )
@@ -67,12 +67,12 @@ def cells(points, what, width):
     return f"{rounded(p['per_second'])} | {times} ms"
 
 
-def short_table(points):
-    """The one of the README. Each row has the fastest peer that was measured with that load."""
+def short_table(points, widths):
+    """Each row has the fastest peer that was measured with that load."""
     rows = ["| Client | In flight | Writes/s | Latency p50 / p99 | Best peer | Its writes/s | "
             "Ratio |", "|---|--:|--:|--:|---|--:|--:|"]
     for client, (ours, peers) in CLIENTS.items():
-        for width in 1, 64, 1024:
+        for width in widths:
             theirs, best = max((points[what][width]["per_second"], name)
                                for what, name in peers.items() if width in points.get(what, {}))
             ratio = rounded(points[ours][width]["per_second"] / theirs)
@@ -134,9 +134,10 @@ def picture(points):
 
 def write_throughput(points: dict[str, dict[int, dict]]) -> None:
     (ROOT / PICTURE).write_text(picture(points))
-    tables = {"doc/speed.md": "\n\n".join(table(points, headings) for headings in TABLES)}
+    tables = {"test/bench/README.md": "\n\n".join(table(points, headings) for headings in TABLES)}
     if "aeron" in points:
-        tables["README.md"] = short_table(points)
+        tables["README.md"] = short_table(points, (1, 64))
+        tables["doc/speed.md"] = short_table(points, (1, 64, 1024))
     for name, rows in tables.items():
         page = ROOT / name
         fresh, count = re.subn(r"(?s)(<!-- figures -->\n).*?(\n<!-- /figures -->)",

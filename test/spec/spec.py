@@ -133,7 +133,7 @@ def initially(m: Model) -> list[bool]:
     ]
 
 
-# A guard whose name begins with a hyphenated word is that rule of doc/contributing/rules.md.
+# A guard whose name begins with a hyphenated word is that rule of doc/contributing/rules/.
 
 # Elections ---------------------------------------------------------------------------------------
 

@@ -201,8 +201,9 @@ class Specification(unittest.TestCase):
             Example(True).do(lambda m: m.assign(m.committed, FIRST, to=True))
 
     def test_guards_are_named_after_rules_that_exist(self) -> None:
-        page = pathlib.Path(__file__).parents[2] / "doc/contributing/rules.md"
-        rules = set(re.findall(r"^### (\S+)$", page.read_text(), re.MULTILINE))
+        pages = pathlib.Path(__file__).parents[2].glob("doc/contributing/rules/*.md")
+        rules = {rule for page in pages
+                 for rule in re.findall(r"^### (\S+)$", page.read_text(), re.MULTILINE)}
         guards = {(action.__name__, guard) for action in spec.ACTIONS
                   for guard in Formulas().step(action, fresh(action))[0]}
         named = {guard.split()[0].rstrip(":") for _, guard in guards}

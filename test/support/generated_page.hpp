@@ -13,7 +13,8 @@
 /// Parts of the manual that are generated from tables in the code.
 namespace quorate_test {
 
-/// A help text for a cell of a Markdown table in doc/, with flags as code and pages as links.
+/// A help text for a cell of a Markdown table in doc/reference/, with flags as code and pages as
+/// links.
 inline std::string markdown_cell(std::string_view help) {
     std::istringstream words{std::string{help}};
     std::string out;
@@ -23,19 +24,19 @@ inline std::string markdown_cell(std::string_view help) {
         if (core.starts_with("--") || core.find("://") != std::string::npos)
             word.replace(first, core.size(), "`" + core + "`");
         if (core.starts_with("doc/"))
-            word.replace(first, core.size(), "[" + core.substr(4) + "](" + core.substr(4) + ")");
+            word.replace(first, core.size(), "[" + core.substr(4) + "](../" + core.substr(4) + ")");
         if (!out.empty()) out += ' ';
         for (char const c : word) out.append(c == '|' ? "\\" : "").push_back(c);
     }
     return out;
 }
 
-/// Checks that `page` in doc/ has `text`, which ends with a line end, between the lines
+/// Checks that `page` in doc/reference/ has `text`, which ends with a line end, between the lines
 /// `<!-- generated: NAME -->` and `<!-- end generated -->`. With the environment variable
 /// QUORATE_WRITE_PAGES, writes it there instead.
 inline void check_generated(std::string const& page, std::string const& name,
                             std::string const& text) {
-    auto const path = QUORATE_TEST_DIR "/../doc/" + page;
+    auto const path = QUORATE_TEST_DIR "/../doc/reference/" + page;
     std::ostringstream old;
     old << std::ifstream{path}.rdbuf();
     auto all = old.str();

@@ -63,6 +63,17 @@ class Rules(unittest.TestCase):
         folders = {path.parent for path in repository.source_files().values()}
         self.assertEqual([folder for folder in folders if folder.resolve() != folder], [])
 
+    def test_a_rule_has_one_entry_on_any_page_of_rules(self) -> None:
+        def problems(*pages: str) -> list[str]:
+            cited = "(rule" + ": a-b)"  # in two parts, or citations.py would look for this rule
+            files = {"include/a.hpp": cited, "test/main.cpp": cited}
+            files |= dict.fromkeys(pages, "### a-b")
+            return list(citations.check_rules(citations.defined_rules(files), files))
+        core, raw = f"{citations.RULES}core.md", f"{citations.RULES}raw.md"
+        self.assertEqual(problems(raw), [])
+        self.assertIn("twice", problems(core, raw)[0])
+        self.assertIn("has no a-b", problems("doc/design.md")[0])
+
     def test_a_named_path_exists(self) -> None:
         text = " ".join(f"test/{path}" for path in ("run.", "tools/*.py", "NAME/run", "gone/run"))
         [problem] = citations.check_paths({"a.md": text})
@@ -80,7 +91,7 @@ class Rules(unittest.TestCase):
     def test_only_the_upgrade_pages_and_the_formats_have_history(self) -> None:
         for text in "As in `9c4148f`.", "Servers of\n0.2 lack it.", "an older version of quorate":
             self.assertEqual(len(list(readme.check_history("doc/http.md", text))), 1, text)
-            for page in "doc/changelog.md", "doc/upgrading.md", "doc/formats/wal.md":
+            for page in "doc/changelog.md", "doc/upgrading.md", "doc/contributing/formats/wal.md":
                 self.assertEqual(list(readme.check_history(page, text)), [])
 
     def test_a_link_to_the_upgrade_page_may_name_a_release(self) -> None:

@@ -9,8 +9,8 @@ import re
 import sys
 from collections.abc import Iterator
 
-from repository import (blocks, code_of, files_matching, find, interpreter_of, report, source_files,
-                        without_comments)
+from repository import (LIST_PAGES, ROOT, blocks, code_of, files_matching, find, interpreter_of,
+                        report, source_files, without_comments)
 from structure import Ban, asserting_headers, exempt_from
 
 LICENSE = ("// Copyright (c) 2026 the quorate authors.\n"
@@ -22,8 +22,9 @@ TABLE_ROW = r"\s*case [\w:]+: return\s*;"  # maps a value to a text; it adds not
 # Besides C++ files and scripts, these have their columns checked.
 TRACES = files_matching("test/protocol/scripts/*.txt")
 OTHER_FILES = TRACES | files_matching("**/*.md", "**/*.cmake", "**/CMakeLists.txt", "**/Jamfile")
-NOT_READ = files_matching("test/fuzz/corpus/", "doc/reference/",
-                          "test/released/surface/types.hpp")  # generated
+NOT_READ = (files_matching("test/fuzz/corpus/", "doc/reference/",
+                           "test/released/surface/types.hpp")  # generated
+            - {path.relative_to(ROOT).as_posix() for path in LIST_PAGES})
 WITHOUT_LICENSE = files_matching("test/compile/must_not_compile/")
 WITHOUT_GUARD = files_matching("include/quorate/detail/push.hpp", "include/quorate/detail/pop.hpp")
 [TEST_MAIN] = files_matching("test/main.cpp")

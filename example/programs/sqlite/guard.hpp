@@ -36,6 +36,15 @@ public:
     static constexpr std::size_t query_bytes_max = 4U << 20U;
     static constexpr std::size_t command_bytes_max = 64U << 10U;  ///< sessions store the results
     static constexpr int memory_bytes_max = 256 << 20;
+    /// New clusters begin at this level. It adds `migrate`, the memory limit of commands, the
+    /// rewriting of tables and indexes, and the rules for indexes, `collate`, ALTER TABLE and DROP
+    /// TABLE. At level 1, each command keeps its former outcome, so old logs replay unchanged, and
+    /// a cluster that has stopped with "database disk image is malformed" starts again. To leave
+    /// level 1:
+    /// - Upgrade every node, and run `quoratectl upgrade`.
+    /// - Drop the indexes that level 2 would reject. Its rules do not examine existing objects.
+    /// - Run REINDEX. For each table that got a column at level 1, also run `ALTER TABLE t RENAME
+    ///   COLUMN c TO c` with any of its columns, which rewrites its rows.
     static constexpr std::uint32_t newest_level = 2;
 
     enum class access : std::uint8_t { read, write, migrate };

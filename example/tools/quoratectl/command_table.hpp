@@ -324,7 +324,7 @@ inline constexpr command_row command_table[] = {
     {topic::placing, "drop", "GROUPS [on HOST,... [working]] [force]", runner_kind::hosts, "admin",
      "--wait,--parallel", "delete replicas that are orphans, outdated, stopped or empty",
      "With 'working', it deletes working replicas on those hosts too. That, several groups, and a "
-     "group's last copies need 'force'. First read doc/hosts.md.",
+     "group's last copies need 'force'. First read doc/groups_operation.md.",
      "drop 7"},
     {topic::placing, "address", "HOST [force]", runner_kind::hosts, "admin", "--wait,--parallel",
      "store a host's new peer address in all its groups",

@@ -19,6 +19,43 @@ namespace quorate::inline v1 {
 
 /// The settings of a catalog and its autopilot. Give all hosts the same ones, except for the zone.
 /// Those of the catalog's leader decide.
+///
+/// The autopilot places replicas by these rules, besides those of doc/groups_operation.md:
+/// - Hosts share a machine if their peer addresses differ only in the port, and are not on
+///   loopback. The numbers of replicas are even to about 2%, as far as zones, machines and disks
+///   allow.
+/// - A voter of a plain majority that has failed for `dead_after` is replaced in another zone if
+///   its own has no host left, even if one zone can then hold all copies of a write. The log and
+///   the status report that, and the vote returns with its zone. A witness does not count as a
+///   copy.
+/// - A move is one joint change. A drain waits if a group would survive the loss of fewer zones.
+/// - The groups that survive the fewest failures move first. Balancing comes last, and waits while
+///   any host is silent or starting. Moves that were ordered before a host failed may not count
+///   towards the limits.
+/// - No voter is removed unless the group's number of replicas was set. A group with another quorum
+///   system than a majority is repaired and drained with the same weights, but is not resized or
+///   balanced. Its repair waits for a host with which it survives the loss of the same zones.
+/// - A group with a learner keeps its number of voters, and is not balanced, until the learner
+///   votes or leaves. If the learner's host is dead, the autopilot reports that it needs an
+///   operator.
+///
+/// A host's room is its free space above the level `low`, less what the moves in flight need. A
+/// group's size is its leader's state and log, rounded up by at most a quarter or 16 KiB. A move
+/// may copy less of the log, so the bytes that are reported as missing err on the high side.
+/// - A repair, a drain, growth, the relief of a low host, and a move to a safer zone need room for
+///   twice the group's size. A database that also keeps regular snapshots needs up to three times,
+///   because a host's four largest groups raise the level `low`.
+/// - Balancing needs the same and a tenth of the disk, which must be `ample`.
+/// - A creation needs no room. Among equally safe hosts, low ones come last, and a full host counts
+///   as down.
+/// - A witness needs no room, but a disk that is not low. A leader with `sync_commits` saves a
+///   whole snapshot even for a witness.
+/// - New room goes to the weakest groups first, and among them to the largest. No replica moves to
+///   make room for a larger one.
+/// - A host takes no replica from seven eighths of `live_bytes_max` on.
+/// - A host that does not measure its disk reports no sizes. It takes replicas of any size while
+///   its disk is `ample` and it is below three quarters of `live_bytes_max`. It gives them away
+///   when it has been full for `dead_after`.
 struct catalog_options {
     /// The hosts that create the catalog at their first start, and at which a new host asks for it.
     /// Only `id`, `address` and `witness` count. Empty: the host works without a catalog until it

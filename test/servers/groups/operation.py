@@ -438,7 +438,7 @@ def main() -> None:
     signal.signal(signal.SIGINT, signal.default_int_handler)
     with new_trial(given.server, given.quoratectl, 10, given.groups) as trial:
         trial.cluster.add(DUPLICATE).id = 3
-        for page in "groups.md", "hosts.md":
+        for page in "groups.md", "groups_operation.md":
             follow_the_manual(given.server, given.quoratectl, page)
         trial.run()
 

@@ -2,9 +2,9 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // (rule: addresses-beside-the-configuration)
-// Runs the pages for operators as they are. The shell blocks of a page are one script, which runs
-// in a directory that looks like the repository, with free ports. Each line of output that the page
-// shows must be a line of the script's output.
+// Runs the pages for operators as they are. The shell blocks of a page, from the one that starts
+// the trial cluster, are one script. It runs in a directory that looks like the repository, with
+// free ports. Each line of output that the page shows from there on must be a line of its output.
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstddef>
@@ -29,7 +29,10 @@ struct page {
 
 page read_page(std::string const& path) {
     page p;
-    std::istringstream in{file_text(path)};
+    std::string const text = file_text(path);
+    auto const first_block = text.find("```sh\nsource example/stock/cluster");
+    BOOST_REQUIRE(first_block != std::string::npos);
+    std::istringstream in{text.substr(first_block)};
     enum { prose, shell, output, other } at = prose;
     for (std::string line; std::getline(in, line);) {
         if (line.starts_with("```"))
@@ -57,7 +60,6 @@ void run_page(std::string const& name, std::filesystem::path const& server) {
     namespace fs = std::filesystem;
     std::string const root = QUORATE_TEST_DIR "/../";
     auto p = read_page(root + "doc/" + name);
-    BOOST_REQUIRE(p.commands.starts_with("source example/stock/cluster"));
     temporary_directory const data;
     fs::path const programs = data / "build/demo/bin";
     fs::create_directories(programs);
@@ -93,7 +95,7 @@ void run_page(std::string const& name, std::filesystem::path const& server) {
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(the_commands_of_the_page_about_members_run_as_they_are) {
-    run_page("membership_howto.md", QUORATE_STOCK_BINARY);
+    run_page("autopilot.md", QUORATE_STOCK_BINARY);
 }
 BOOST_AUTO_TEST_CASE(the_commands_of_the_page_about_backups_run_as_they_are) {
     run_page("backup_howto.md", QUORATE_STOCK_BINARY);

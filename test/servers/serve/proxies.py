@@ -22,7 +22,7 @@ from cluster import (ADD, IDS, LEFT, ROOT, Client, Cluster, Load, Process, Strea
 UNPACKED = ROOT / "build" / "proxies"
 HOST = "stock.example.com"
 HEADERS = {"Host": HOST}
-FLAGS, NGINX, HAPROXY, PEER = blocks_of("doc/proxies.md", "test/servers/serve/proxies.py")
+FLAGS, NGINX, HAPROXY, PEER = blocks_of("doc/deployment.md", "test/servers/serve/proxies.py")
 
 
 def find(name: str) -> str:

@@ -55,7 +55,7 @@ static_assert(check_observer<without_batches>());
 BOOST_AUTO_TEST_CASE(the_page_shows_a_line_of_each_event) {
     std::string all, shown;
     BOOST_TEST(testing::observer_suite(observers::trace{to_text_of_test{&all}}).empty());
-    std::ifstream page{QUORATE_TEST_DIR "/../doc/metrics.md"};
+    std::ifstream page{QUORATE_TEST_DIR "/../doc/reference/metrics.md"};
     for (std::string line; std::getline(page, line);)
         if (line.starts_with("{\"event\":")) shown += line + '\n';
     BOOST_TEST(all == shown);

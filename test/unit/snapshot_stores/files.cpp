@@ -170,7 +170,7 @@ BOOST_AUTO_TEST_CASE(a_snapshot_that_fails_leaves_no_bytes) {
 
 // The page is what other programs are written from.
 BOOST_AUTO_TEST_CASE(the_page_of_the_format_shows_the_bytes_of_a_file) {
-    std::ifstream page{QUORATE_TEST_DIR "/../doc/formats/snapshot.md"};
+    std::ifstream page{QUORATE_TEST_DIR "/../doc/contributing/formats/snapshot.md"};
     std::vector<std::byte> shown;
     for (std::string line; std::getline(page, line);) {
         // "    <offset>  <bytes>   <words>"

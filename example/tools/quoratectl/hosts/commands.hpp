@@ -25,7 +25,7 @@
 #include "surveyor.hpp"
 #include "tables.hpp"
 
-/// The commands for hosts of many groups (doc/hosts.md).
+/// The commands for hosts of many groups (doc/groups_operation.md).
 namespace quoratectl {
 
 /// Whether the first server of --at that answers is a host.

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-/// What an operator asks of hosts, without a catalog or past it (doc/hosts.md).
+/// What an operator asks of hosts, without a catalog or past it (doc/groups_operation.md).
 namespace quorate::inline v1::service::planning {
 
 enum class host_verb : std::uint8_t {

@@ -409,7 +409,7 @@ private:
         if (is_majority() && host_of(s).is_lost() && has_free_witness())
             return {step_kind::obstacle, s.who.id,
                     "is dead, and no other server can take its replica; add a server, or give its "
-                    "seat to a witness (doc/witnesses.md)"};
+                    "seat to a witness (doc/groups_operation.md)"};
         if (auto const& h = host_of(s); h.responds() && h.is_full)
             return {step_kind::obstacle, s.who.id,
                     h.disk.missing() != 0

@@ -15,7 +15,7 @@ struct boottime;
 /// so all copies are the same.
 struct steady {
     instant now() const { return instant{std::chrono::steady_clock::now().time_since_epoch()}; }
-    /// The same, but it also counts while the machine sleeps. (Elsewhere than on Linux `now` does.)
+    /// Like `now`, but it also counts while the host is suspended. Outside Linux, `now` does too.
     instant now_with_sleep() const {
 #ifdef __linux__
         timespec t{};
@@ -27,7 +27,7 @@ struct steady {
     }
 
     template <class Executor>
-    class timer;  ///< in steady.hpp
+    class timer;  ///< The clock's timer, which steady.hpp defines.
 };
 
 }  // namespace quorate::inline v1::clocks

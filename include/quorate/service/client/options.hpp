@@ -47,6 +47,8 @@ namespace quorate::inline v1 {
 /// have the same options, and each has the limits for itself.
 struct client_options {
     /// The client addresses of one or more members or hosts, as host:port. The others are learned.
+    /// They are tried in order. The client moves on when an address fails, or has not answered for
+    /// 250 ms, and retries a failed address within a second.
     std::vector<std::string> servers{};
     /// A token from the servers' access file, if they have one.
     std::string token{};
@@ -69,6 +71,8 @@ struct client_options {
     /// From 1 to 1,024. Further writes wait in the client.
     std::uint32_t writes_in_flight = machines::window_limits::writes;
     /// A call fails with queue_full while this many are pending. From 1 to 2^24.
+    /// Of the 1,023 calls that a connection carries at once, at most 512 are reads of one client.
+    /// With `read_nearby`, nearby reads and other reads each get half of those.
     std::size_t calls_max = 65'536;
     /// Likewise for the encoded commands and queries of pending calls. From 1 byte to 1 GiB.
     std::size_t queued_bytes_max = 64U << 20U;
@@ -77,6 +81,16 @@ struct client_options {
 
     /// Watches, and reads with `within` or `at_least`, go to the ready member with the shortest
     /// round trip instead of the leader. The client then keeps a connection to each member.
+    ///
+    /// It times its pings to the members that it may use, and moves to another only if that saves a
+    /// fifth of the round trip, plus 0.2 ms. The member consults the leader once per `within`
+    /// period, and at the start of each watch. If the nearest member
+    /// - is unreachable or not ready, the client uses the next nearest until it is back;
+    /// - rejects a call for now, or is late with a read, the client repeats the read at the leader,
+    ///   and avoids the member for 2 s. That time doubles, up to a minute, while the member keeps
+    ///   failing. A read is late after 250 ms plus three round trips to the leader;
+    /// - has too many watches, or refuses a query, as an older program may, the client repeats that
+    ///   call at the leader.
     bool read_nearby = false;
     /// The client moves to a restored or recovered copy of its cluster, once it finds that copy and
     /// not the cluster itself. It cannot tell a test copy from a real restore, so set this only if

@@ -27,6 +27,17 @@ namespace quorate::inline v1::service {
 using flag_reader = std::function<std::string(std::string const&, std::string const&)>;
 
 /// How a server treats a flag in its environment and its configuration file.
+///
+/// The reader of a setting gets each value of the highest source. `duration_into` and `size_into`
+/// read values with units.
+///
+/// Neither `--check-config` nor an error prints a secret. An unmarked value is also hidden if it
+/// has a login (`user:password@host`), if the name ends in `key`, or if the name or value contains
+/// `pass`, `pwd`, `secret`, `token`, `credential` or `key=`.
+///
+/// If a program has its own `--config`, `--check-config` or `--version`, that flag keeps its
+/// meaning. The library's is then `--quorate-config`, `--quorate-check-config` or
+/// `--quorate-version`.
 enum class flag_kind : std::uint8_t {
     setting,  ///< has one value
     list,     ///< may be repeated; its variable separates the values with commas

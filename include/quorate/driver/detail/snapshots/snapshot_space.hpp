@@ -16,7 +16,20 @@ namespace quorate::inline v1::driver {
 /// (rule: copies-reserve-their-bytes). The replica reports its work in each batch, and whatever it
 /// no longer reports is released. Everything fits on a disk that is not measured. Pure.
 ///
-/// doc/snapshots.md has the amounts, for a disk with the reserve R and the room S for snapshots.
+/// These are the amounts on a disk with the reserve R and the room S for snapshots (doc/repair.md).
+/// All groups of a host share one account.
+///
+/// - A transfer of at least 1 MiB to a new replica reserves twice the snapshot, and must leave
+///   R + S free.
+/// - Any other transfer reserves the snapshot, or twice that for a durable machine. A database's
+///   save, for a member or a backup, reserves the result of `sync_commits`. Both must leave R / 4.
+/// - Any other save, or an import, reserves the last snapshot and the entries since, or else all
+///   that is left. It must leave R / 4, or an eighth of the free space if that is less. So must a
+///   save that links files.
+/// - If a regular snapshot would leave a host low on space, the replica deletes its previous
+///   snapshot, and the log between the two, as soon as it has verified the new one.
+///
+/// These rules cover concurrent copies, and the exceptions:
 ///
 /// - Copies that together exceed S run at the same time only if they leave 2 R free. A save waits
 ///   for the others for five election timeouts. Then a database's save fails. Any other waits on
