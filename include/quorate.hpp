@@ -13,7 +13,7 @@
 #endif
 
 /// Everything a user of a node needs; inside the library nothing includes this. Where the engine is
-/// compiled in another file (doc/compile_time.md), that is a node of the default policies. Then
+/// compiled in another file (doc/vendoring.md), that is a node of the default policies. Then
 /// quorum systems and observers are included one by one.
 #include <quorate/codec.hpp>
 #include <quorate/error_category.hpp>

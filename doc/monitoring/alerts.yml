@@ -148,7 +148,8 @@ groups:
         annotations:
           summary: "{{ $labels.job }}: its nodes belong to different clusters; see doc/monitoring.md"
       # Remedy: The dashboard shows the route and the outcome. Look for a missing leader, a full
-      # disk or [an exceeded limit](flags.md#clients-and-requests); each response has the reason.
+      # disk or [an exceeded limit](reference/flags.md#clients-and-requests); each response has the
+      # reason.
       - alert: QuorateClientsGetErrors
         # The range is shorter than "for", so a short burst of errors pages nobody.
         expr: >
@@ -251,8 +252,8 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} cannot save or receive a snapshot, so its log grows"
-      # Remedy: Raise [the limit](flags.md#clients-and-requests), or find the client that leaks
-      # connections or watches.
+      # Remedy: Raise [the limit](reference/flags.md#clients-and-requests), or find the client that
+      # leaks connections or watches.
       - alert: QuorateClientsRefused
         expr: >
           increase(quorate_service_refused_connections_total[5m]) > 0
@@ -260,8 +261,8 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "{{ $labels.instance }} has reached its connection limit, and refuses clients"
-      # Remedy: Raise [the limit](flags.md#clients-and-requests), or find the client that leaks
-      # connections or watches.
+      # Remedy: Raise [the limit](reference/flags.md#clients-and-requests), or find the client that
+      # leaks connections or watches.
       - alert: QuorateWatchesNearLimit
         expr: quorate_service_watches > 0.9 * quorate_service_watches_limit
         for: 5m

@@ -1,9 +1,9 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// A counter that runs until it is stopped, and that quoratectl operates (doc/admin.md). One line
-// makes that possible: the one with admin_server. Each process counts, and prints every total that
-// is acknowledged to it.
+// A counter that runs until it is stopped, and that quoratectl operates (doc/applications.md). One
+// line makes that possible: the one with admin_server. Each process counts, and prints every total
+// that is acknowledged to it.
 #include <boost/asio/as_tuple.hpp>
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // A shop that reports each order to a warehouse after it is committed: at least once, and with a
-// key by which the warehouse recognizes a repetition (doc/leader_work.md).
+// key by which the warehouse recognizes a repetition (doc/applications.md).
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/read_until.hpp>
 #include <boost/asio/steady_timer.hpp>

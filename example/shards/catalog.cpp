@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// A host with a catalog, inside a program (doc/hosts.md). It asks for its groups at every start,
+// A host with a catalog, inside a program (doc/groups.md). It asks for its groups at every start,
 // and gets each only once. Usage: shard_catalog DIRECTORY
 #include <boost/asio/co_spawn.hpp>
 #include <boost/asio/io_context.hpp>

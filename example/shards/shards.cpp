@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// A store of named tables, each hashed over several Raft groups (doc/hosts.md). One host is
+// A store of named tables, each hashed over several Raft groups (doc/groups.md). One host is
 // killed, one is added, one is drained, a backup is restored, and no row is lost. In production,
 // each host is a process of its own.
 #include <algorithm>

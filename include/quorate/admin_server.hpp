@@ -32,7 +32,8 @@
 namespace quorate::inline v1 {
 
 /// An HTTP port through which operators and `quoratectl` see and change a node's cluster: status,
-/// members, leadership, levels, snapshots, backups, metrics and a status page (doc/admin.md).
+/// members, leadership, levels, snapshots, backups, metrics and a status page
+/// (doc/applications.md).
 ///
 ///     quorate::admin_server admin{node, {.listen = "127.0.0.1:7579"}};
 ///

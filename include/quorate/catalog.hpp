@@ -29,7 +29,7 @@
 namespace quorate::inline v1 {
 
 /// The directory of the groups of a set of hosts, and the autopilot that places and repairs their
-/// replicas (doc/hosts.md). Give one to every host, before the host is opened:
+/// replicas (doc/groups.md). Give one to every host, before the host is opened:
 ///
 ///     quorate::catalog catalog{host, {.hosts = first_hosts, .zone = "east"}};
 ///     co_await host.async_open(token);

@@ -12,7 +12,7 @@
 
 /// Compiles the catalog of hosts with the default policies, for one file of a program that defines
 /// QUORATE_SEPARATE_CATALOG everywhere. The CMake target `quorate::catalog` does that
-/// (doc/compile_time.md).
+/// (doc/vendoring.md).
 namespace quorate::inline v1::cataloging {
 
 template catalog_handle attach(std::shared_ptr<hosting::host_engine<default_policies>> const&,

@@ -111,7 +111,7 @@ public:
 
     executor_type get_executor() const { return engine_->executor(); }
 
-    /// Returns a client of one group of hosts (doc/groups_clients.md), with its own session,
+    /// Returns a client of one group of hosts (doc/client.md), with its own session,
     /// `seen()` and limits. It shares this client's strand, addresses and connections, one for each
     /// host. It finds the group at its first call and follows its moves. While it has no calls, it
     /// sends nothing and takes about 1.5 KiB. Each call of this function makes another client.

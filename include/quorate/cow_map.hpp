@@ -24,8 +24,8 @@
 namespace quorate::inline v1 {
 
 /// A replacement for `std::map` in a large state: a node saves it while commands continue
-/// (doc/snapshots.md). It has the same encoding, JSON and fingerprint. During a save, an element is
-/// copied for the snapshot at the first non-const access to it.
+/// (doc/state_machines.md). It has the same encoding, JSON and fingerprint. During a save, an
+/// element is copied for the snapshot at the first non-const access to it.
 ///
 /// Complexity, thread safety and the validity of iterators and references are those of `std::map`,
 /// and copying the map copies all elements. These are the differences:

@@ -24,7 +24,7 @@ enum class errc : std::uint8_t {
     not_leader,
     /// A limit is reached, a host is overloaded, a group's log awaits compaction, or a follower
     /// with a full disk lacks the entries for a read. Retry with fewer operations in flight, or at
-    /// another node (doc/options.md).
+    /// another node (doc/configuration.md).
     queue_full,
     /// Leadership is being transferred, perhaps because the leader's disk is full. Retry after an
     /// election timeout.
@@ -97,7 +97,7 @@ enum class errc : std::uint8_t {
     /// Another node answers at that address.
     wrong_identity,
     /// The peer uses another term policy, command type or result type, or the directory holds other
-    /// command types (doc/type_checks.md).
+    /// command types (doc/changing_a_service.md).
     wrong_policies,
     /// The nodes share no protocol version. Follow an upgrade path of doc/upgrading.md.
     wrong_version,

@@ -32,7 +32,7 @@
 
 namespace quorate::inline v1 {
 
-/// Runs the replicas of many Raft groups on one port, one log and one strand (doc/hosts.md).
+/// Runs the replicas of many Raft groups on one port, one log and one strand (doc/groups.md).
 ///
 /// Each replica is an ordinary `node`, which the host owns. `Policies` are those of a node: its
 /// `transport` and `log_store` are what all groups share, and each group has its own value of

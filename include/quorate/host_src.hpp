@@ -24,7 +24,7 @@
 
 /// Compiles all hosts with the default policies, for one file of a program that defines
 /// QUORATE_SEPARATE_COMPILATION and QUORATE_SEPARATE_HOST everywhere. The CMake target
-/// `quorate::hosted` does that (doc/compile_time.md). With only the first macro, this file compiles
+/// `quorate::hosted` does that (doc/vendoring.md). With only the first macro, this file compiles
 /// the engine of the hosts' nodes, and each file that has a host compiles the rest.
 ///
 /// For a `quorate::host<M, my::policies>`, write this in place of `quorate::hosted`:

@@ -104,7 +104,7 @@ struct disk_used {
     duration took{};
 };
 /// A sync has ended that was a direct write, or would have been one if the system allowed it
-/// (doc/options.md). The entries are durable in both cases.
+/// (doc/configuration.md). The entries are durable in both cases.
 struct direct_write_ended {
     bool was_refused = false;  ///< the batch was written through the cache and synced instead
 };

@@ -7,7 +7,7 @@ namespace quorate::inline v1 {
 
 /// What a log store, snapshot store or transport is made with. A file that only uses nodes need not
 /// know the policy itself: the header with the options declares it, and specializes this
-/// (doc/compile_time.md).
+/// (doc/vendoring.md).
 template <class Policy>
 struct options_of {
     using type = typename Policy::options;

@@ -5,7 +5,7 @@
 
 /// The engine of all nodes with `rule_policies`, for one file of a program that defines
 /// QUORATE_SEPARATE_COMPILATION everywhere. The CMake target `quorate::rules` does that
-/// (doc/compile_time.md).
+/// (doc/vendoring.md).
 #include <quorate/driver/engine.hpp>
 #include <quorate/node/detail/default_parts.hpp>
 #include <quorate/rule_policies.hpp>

@@ -25,7 +25,7 @@
 #include <utility>
 
 // What connects the port to a node or a host. host_src.hpp compiles it for hosts with the default
-// policies, and a file that serves only those may leave it out (doc/compile_time.md).
+// policies, and a file that serves only those may leave it out (doc/vendoring.md).
 #if !defined(QUORATE_SEPARATE_HOST) || !defined(QUORATE_SEPARATE_HOST_SERVER)
 #include <quorate/service/detail/groups/routes/open_host_server.hpp>
 #include <quorate/service/detail/machine/open_server.hpp>
@@ -139,10 +139,10 @@ public:
             driver::initiate_operation{executor_, std::move(begin)}, token);
     }
 
-    /// Catches SIGINT and SIGTERM, and then stops as `serve` does (doc/proxies.md): fails /ready,
-    /// keeps serving for `options.delay`, rejects new requests, waits up to `options.timeout` for
-    /// the accepted ones, and calls `owner.async_stop`. A second signal ends both waits.
-    /// Once the port is closed, the signals are ignored until this server is destroyed.
+    /// Catches SIGINT and SIGTERM, and then stops as `serve` does (doc/deployment.md): fails
+    /// /ready, keeps serving for `options.delay`, rejects new requests, waits up to
+    /// `options.timeout` for the accepted ones, and calls `owner.async_stop`. A second signal ends
+    /// both waits. Once the port is closed, the signals are ignored until this server is destroyed.
     ///
     /// `owner` is this server's node or host, and must live while the execution context runs. Set
     /// `drain_before_transfer` in its options, so that writes at other servers complete too.

@@ -4,7 +4,7 @@
 #define QUORATE_SRC_HPP
 
 /// The engine of all nodes with the default policies, for one file of a program that defines
-/// QUORATE_SEPARATE_COMPILATION everywhere (doc/compile_time.md).
+/// QUORATE_SEPARATE_COMPILATION everywhere (doc/vendoring.md).
 #include <quorate/driver/engine.hpp>
 #include <quorate/node/detail/default_parts.hpp>
 #include <quorate/node/policies.hpp>

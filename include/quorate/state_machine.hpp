@@ -295,7 +295,7 @@ struct machine_position {
 ///   later has all of it or nothing. It need not be durable when the call returns, but a crash or a
 ///   power failure must leave a prefix of the commits: if one survives, so do all earlier ones. The
 ///   node applies only the entries after the position again, and cannot notice a hole before it.
-///   doc/durable_machines.md names settings of SQLite, RocksDB and LevelDB that ensure this.
+///   doc/existing_programs.md names settings of SQLite, RocksDB and LevelDB that ensure this.
 /// - `machine_position position() const`: that of the state that was found. It is asked once,
 ///   before all other calls but `fresh`.
 /// - `M fresh() const`, since two machines cannot share a place: an empty machine in another one.
@@ -310,7 +310,8 @@ struct machine_position {
 /// compared with those of other nodes behind a restart (doc/repair.md).
 ///
 /// A state that this node's log does not reach is not used: the newest snapshot takes its place. So
-/// is every state that a crash left behind while one took the place of another (doc/snapshots.md).
+/// is every state that a crash left behind while one took the place of another
+/// (doc/state_machines.md).
 template <class M>
 concept durable_machine = requires(M& m, M const& c, machine_position const& p) {
     { m.commit(p) } -> std::same_as<void>;
@@ -321,8 +322,8 @@ concept durable_machine = requires(M& m, M const& c, machine_position const& p) 
 };
 
 /// A durable machine whose database takes the place of regular snapshots on a host
-/// (doc/large_groups.md). The host compacts the group's log up to what the database has synced, and
-/// saves the state only while a member or a backup needs it. A single node does so with
+/// (doc/existing_programs.md). The host compacts the group's log up to what the database has
+/// synced, and saves the state only while a member or a backup needs it. A single node does so with
 /// `node_options::snapshots_on_demand`.
 ///
 /// `std::uint64_t sync_commits() const` makes all earlier commits of this machine durable, and
@@ -335,7 +336,7 @@ concept syncing_machine = durable_machine<M> && requires(M const& m) {
     { m.sync_commits() } -> std::same_as<std::uint64_t>;
 };
 
-/// A machine that reports damage to its storage (doc/durable_machines.md). `std::string
+/// A machine that reports damage to its storage (doc/existing_programs.md). `std::string
 /// storage_damage() const` returns one line about the damage that any of its functions has found,
 /// or an empty string. The node calls it between commands and queries, on any thread, possibly
 /// during `check_storage`, `sync_commits` or the `save` of a frozen state. It must not block. If it

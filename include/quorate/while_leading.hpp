@@ -21,7 +21,7 @@
 namespace quorate::inline v1 {
 
 /// Runs the coroutine `boost::asio::awaitable<void> work(Node&, office)` during each leadership of
-/// a node (doc/leader_work.md). It may be called before the node starts.
+/// a node (doc/applications.md). It may be called before the node starts.
 ///
 /// - A run starts when `async_lead` completes. It gets a terminal cancellation when the node learns
 ///   that this leadership has ended, or stops. Its pending operation then fails, and so does each

@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-# The parts that the user's own build compiles once (doc/compile_time.md). The source tree, the
+# The parts that the user's own build compiles once (doc/vendoring.md). The source tree, the
 # installed package and Conan's package include this file after quorate::quorate exists.
 
 # quorate_add_engine(TARGET target POLICIES type... [HEADER file...])

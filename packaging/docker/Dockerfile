@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
-# The image of the example service `stock` with TLS, and quoratectl (doc/kubernetes.md). In the root
+# The image of the example service `stock` with TLS, and quoratectl (doc/deployment.md). In the root
 # of the repository:
 #
 #   docker build --tag stock:1 --file packaging/docker/Dockerfile .

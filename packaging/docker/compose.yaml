@@ -1,7 +1,7 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
-# Three voters and a spare of the example service `stock`, on one host (doc/kubernetes.md).
+# Three voters and a spare of the example service `stock`, on one host (doc/deployment.md).
 # The Dockerfile in this directory builds the image.
 name: stock
 

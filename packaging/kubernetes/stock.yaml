@@ -2,7 +2,7 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #
 # Three voters and a spare of the example service `stock`, in any namespace. Create the Secrets
-# stock-tls and stock-access first, and the image of packaging/docker (doc/kubernetes.md).
+# stock-tls and stock-access first, and the image of packaging/docker (doc/deployment.md).
 
 # The settings that all pods share (doc/configuration.md). A pod reads them when it starts.
 apiVersion: v1

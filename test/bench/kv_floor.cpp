@@ -92,7 +92,7 @@ private:
     static constexpr std::size_t key_bytes = 24;  ///< with the lengths, as in kv's log
     static constexpr std::uint64_t interval_least = 64U << 20U;
 
-    /// As often as a node does by default (doc/snapshots.md).
+    /// As often as a node does by default (doc/state_machines.md).
     void take_snapshot() {
         output_file snapshot{path_ + ".snapshot"};
         for (auto const& record : records_) snapshot.append(record);

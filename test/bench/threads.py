@@ -16,7 +16,8 @@ from bounds import Bound
 from cluster import PATIENCE, Cluster, Server, Stream, until
 from comparison import Comparison, ratios, spread
 
-HEAD = struct.Struct("<IQBQ")  # of a frame: size, request, kind, group (doc/formats/stream.md)
+# The head of a frame: size, request, kind, group (doc/contributing/formats/stream.md).
+HEAD = struct.Struct("<IQBQ")
 WRITE = 5
 CONNECTIONS = 4
 WARM_UP = 1  # seconds

@@ -16,7 +16,7 @@ or need another library:
 
 If QUORATE_SEPARATE_COMPILATION is defined, the header only declares the engine. The one file that
 compiles the engine must also define QUORATE_WITH_ENGINE, or QUORATE_WITH_RULES_ENGINE for
-rule_policies (doc/compile_time.md). Likewise, QUORATE_SEPARATE_HOST goes with
+rule_policies (doc/vendoring.md). Likewise, QUORATE_SEPARATE_HOST goes with
 QUORATE_WITH_HOST_ENGINE (the part hosted), and QUORATE_SEPARATE_CLIENT with
 QUORATE_WITH_CLIENT_ENGINE."""
 import argparse

@@ -190,7 +190,7 @@ run_policies() { # 2: the service of doc/serve.md that has its own quorum policy
 run_grpc() { # 3: the example whose nodes communicate through gRPC servers
     check packages_install grpc && built clang grpc_cluster && check timeout 120 $clang/grpc_cluster
 }
-run_service() { # 15: doc/running_under_systemd.md in three containers; needs root
+run_service() { # 15: doc/deployment.md in three containers; needs root
     check packages_install ways service && built demo stock_tls quoratectl &&
         check test/servers/systemd/run $demo
 }

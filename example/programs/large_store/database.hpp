@@ -59,7 +59,7 @@ inline rocksdb::Options database_options() {
 }
 
 /// A power failure can leave a hole in RocksDB's unsynced write-ahead log. Without that log, it
-/// leaves a prefix of the writes, and the host's log has the rest (doc/durable_machines.md).
+/// leaves a prefix of the writes, and the host's log has the rest (doc/existing_programs.md).
 inline rocksdb::WriteOptions without_wal() {
     rocksdb::WriteOptions o;
     o.disableWAL = true;

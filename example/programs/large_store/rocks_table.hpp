@@ -19,8 +19,8 @@
 
 namespace large_store {
 
-/// The durable state machine of one group (doc/durable_machines.md). After the prefix of its state,
-/// a key has "p" for the position, "r" for a row, or "s" for a session record.
+/// The durable state machine of one group (doc/existing_programs.md). After the prefix of its
+/// state, a key has "p" for the position, "r" for a row, or "s" for a session record.
 class rocks_table {
 public:
     using command = table::command;

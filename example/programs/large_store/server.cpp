@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// One host of a sharded store whose data may be far larger than memory (doc/large_groups.md).
+// One host of a sharded store whose data may be far larger than memory (doc/existing_programs.md).
 #include <quorate/serve_groups.hpp>
 #include "rocks_table.hpp"
 

@@ -26,9 +26,9 @@
 
 namespace sql {
 
-/// A SQLite database as a durable state machine (doc/durable_machines.md). The commands between two
-/// calls of `commit` share a transaction with the position and the session records. An error in a
-/// client's SQL is a result; any other error is an exception, which stops this node.
+/// A SQLite database as a durable state machine (doc/existing_programs.md). The commands between
+/// two calls of `commit` share a transaction with the position and the session records. An error in
+/// a client's SQL is a result; any other error is an exception, which stops this node.
 class database {
 public:
     using command = std::variant<execute, migrate>;

@@ -13,8 +13,8 @@
 #include <string_view>
 #include <vector>
 
-/// All commands. The dispatch, the help, the completion and doc/quoratectl_commands.md follow from
-/// this table. Pure.
+/// All commands. The dispatch, the help, the completion and doc/reference/quoratectl_commands.md
+/// follow from this table. Pure.
 namespace quoratectl {
 
 namespace service = quorate::service;
@@ -172,7 +172,7 @@ inline constexpr command_row command_table[] = {
      "adopt the quorum rule of the leader's program",
      "The IDs become the voters, and the other voters become learners; by default, the voters "
      "stay. If the program names no rule, its first_quorum chooses the system "
-     "(doc/serve_options.md).",
+     "(doc/serve.md).",
      "rule 1 2 3 4 5"},
     {topic::members, "fall-back", "TEXT", runner_kind::change, "admin", "--group,--wait",
      "set the quorum system after the loss of a site",

@@ -22,7 +22,7 @@
 #include <vector>
 #include "common/seen_server.hpp"
 
-/// The bodies of the admin port's requests and answers (doc/admin_http.md). Pure.
+/// The bodies of the admin port's requests and answers (doc/reference/admin_http.md). Pure.
 namespace quoratectl {
 
 namespace payloads = service::payloads;

@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// Operates any program that has a quorate::server or admin_server (doc/quoratectl.md).
+// Operates any program that has a quorate::server or admin_server (doc/autopilot.md).
 #include <atomic>
 #include <cassert>
 #include <cstdio>

@@ -21,7 +21,7 @@
 #include <system_error>
 
 /// A backup as a file: what `async_take` gives, kept somewhere else. It has the format of a
-/// snapshot (doc/formats/snapshot.md), so each part of it is checked when it is read.
+/// snapshot (doc/contributing/formats/snapshot.md), so each part of it is checked when it is read.
 namespace quorate::inline v1::backups {
 
 /// An open backup, of any name: `open` says whether it is one, and `snapshot_stores::read_all`

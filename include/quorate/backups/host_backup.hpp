@@ -27,7 +27,8 @@
 #include <vector>
 
 /// The backup of many groups: a directory with one backup file for each group, and their list
-/// (doc/formats/host.md). It needs no host, so a client can write one too. All calls block.
+/// (doc/contributing/formats/host.md). It needs no host, so a client can write one too. All calls
+/// block.
 namespace quorate::inline v1::backups {
 
 /// A group of a backup. The cluster and the state identify its file.

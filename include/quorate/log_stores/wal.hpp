@@ -25,9 +25,9 @@ namespace quorate::inline v1::log_stores {
 
 /// The write-ahead log: one ordered stream of ballots, facts, entries, truncations, compactions and
 /// identities (rule: one-write-stream), in segment files whose space is taken ahead. What is staged
-/// while one sync runs goes into the next one (group commit without a timer). doc/formats/wal.md
-/// has the format, and says what recovery can and cannot tell apart. `Files` is a file policy
-/// (files.hpp), by default `system_files`.
+/// while one sync runs goes into the next one (group commit without a timer).
+/// doc/contributing/formats/wal.md has the format, and says what recovery can and cannot tell
+/// apart. `Files` is a file policy (files.hpp), by default `system_files`.
 ///
 /// `begin_sync` and `sync` with nothing staged write the durable mark behind the last batch. An
 /// idle driver may do so once, so that recovery can tell damage of that batch from a torn tail;

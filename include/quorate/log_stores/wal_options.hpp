@@ -29,10 +29,10 @@ struct wal_options {
     /// first, and read from the disk when they are needed.
     std::uint64_t memory_bytes_max = 64U << 20U;
     Files files{};
-    /// Where the system can (doc/options.md), a batch goes to the device through io_uring, past the
-    /// cache. If the node has an executor for the disk, none of its threads waits for it. False:
-    /// each batch is written through the cache and synced. In any case, that happens to a batch
-    /// that exceeds 1 MiB, extends a file or starts one, or follows a sync of 10 ms or more.
+    /// Where the system can (doc/configuration.md), a batch goes to the device through io_uring,
+    /// past the cache. If the node has an executor for the disk, none of its threads waits for it.
+    /// False: each batch is written through the cache and synced. In any case, that happens to a
+    /// batch that exceeds 1 MiB, extends a file or starts one, or follows a sync of 10 ms or more.
     ///
     /// Once batches reach 64 KiB, the store keeps a buffer of 2 MiB, and asks for a huge page. With
     /// an executor for the disk, if even the fastest syncs take 0.5 ms, a batch of four or more

@@ -17,7 +17,7 @@
 namespace quorate::inline v1 {
 
 /// A durable machine that `sessions<>` can wrap. It stores the session table in its database, as
-/// opaque records with keys from 0 to 2^20 (doc/durable_machines.md):
+/// opaque records with keys from 0 to 2^20 (doc/existing_programs.md):
 ///
 /// - `void put_session_record(std::uint32_t key, bytes_view value)` inserts or replaces a record in
 ///   the transaction that the next `commit` ends. The view is valid during the call only.
@@ -39,7 +39,7 @@ concept stores_session_records =
 namespace quorate::inline v1::machines {
 
 /// Stores what has changed in a session_table. Each record ends with a checksum that depends on
-/// its key (doc/formats/sessions.md).
+/// its key (doc/contributing/formats/sessions.md).
 template <class Table, stores_session_records M>
 void save_session_records(Table& table, M& machine) {
     writer record;

@@ -75,8 +75,8 @@ constexpr bool is_known(session_outcome o) { return o <= session_not_owner; }
 
 namespace quorate::inline v1::machines {
 
-/// The layout of a saved session_table (doc/formats/sessions.md). `plain` has no room for owners
-/// and earlier answers, so it suits only a table that has none.
+/// The layout of a saved session_table (doc/contributing/formats/sessions.md). `plain` has no room
+/// for owners and earlier answers, so it suits only a table that has none.
 enum class table_form : std::uint8_t { plain, windowed };
 
 /// The last sequence number and result of each session, for a state machine that stores its

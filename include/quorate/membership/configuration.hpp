@@ -229,9 +229,9 @@ void encode(writer& out, electorate<Quorum> const& e, bool with_placements = fal
     }
 }
 
-/// Writes the payload of a configuration entry (doc/formats/wire.md). It names the term policy, and
-/// a node with another one refuses it: terms of two kinds in one log have no order, so a term could
-/// have two winners (rule: one-winner-per-term).
+/// Writes the payload of a configuration entry (doc/contributing/formats/wire.md). It names the
+/// term policy, and a node with another one refuses it: terms of two kinds in one log have no
+/// order, so a term could have two winners (rule: one-winner-per-term).
 template <class Quorum>
 void encode(writer& out, configuration<Quorum> const& c, std::string_view terms) {
     encode(out, c.era, c.has_witness(), c.has_placements(), c.is_extended());

@@ -26,7 +26,7 @@
 /// How a membership becomes another one: through which configurations. That is decided on values,
 /// before anything is appended. Each configuration is one entry of the log. From each to the next
 /// the quorums of both must meet, as broken_laws() asks. Otherwise the next leader could miss what
-/// was committed before (rule: quorums-meet-across-a-change; doc/membership.md).
+/// was committed before (rule: quorums-meet-across-a-change; doc/applications.md).
 namespace quorate::inline v1::membership {
 
 template <class Quorum>

@@ -42,7 +42,7 @@ struct wanted_member {
 };
 
 /// Whether the quorum system of a `wanted_membership` is used as given, or the node's rule replaces
-/// it (doc/membership.md).
+/// it (doc/applications.md).
 enum class system_source : std::uint8_t {
     /// A system that differs from the stored one takes effect as it is. Otherwise the rule is
     /// applied to changed zones, and to the voters of a pending cluster once all are members.

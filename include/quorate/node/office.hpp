@@ -11,7 +11,7 @@ namespace quorate::inline v1 {
 
 /// One period of a node's leadership, with its term and a fencing token. `node::async_lead` returns
 /// it. A program cannot know that its node is still the leader, because another may have been
-/// elected since. But it can tie its work to one period (doc/leader_work.md):
+/// elected since. But it can tie its work to one period (doc/applications.md):
 ///
 /// - Store `term` in a command, and let the state machine compare it with the term of the command's
 ///   own entry (placing_machine). They differ if it was forwarded to a later leader.

@@ -69,7 +69,7 @@ struct node_options {
     /// the pool before you destroy the context of the node's executor.
     ///
     /// By default, the node's executor does this work, except that the node starts threads for
-    /// the work on snapshots that calls none of your functions (doc/options.md).
+    /// the work on snapshots that calls none of your functions (doc/configuration.md).
     std::optional<typename Policies::blocking_executor> disk{};
     /// Where the state machine runs: `apply` and queries, one at a time and in order. Give an
     /// executor of its own, likewise, if one command or query may take longer than a few

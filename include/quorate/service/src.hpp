@@ -8,7 +8,7 @@
 
 /// The HTTP ports, their routes, the JSON mapping and a server's autopilot, for a program that
 /// compiles them once: it includes this header in one file, and defines QUORATE_SEPARATE_SERVICE in
-/// all. The CMake target `quorate::service` does that (doc/admin.md).
+/// all. The CMake target `quorate::service` does that (doc/applications.md).
 ///
 /// To compile `serve` once without CMake, include `quorate/service/serve_src.hpp`, this header and
 /// `boost/json/src.hpp`, and define QUORATE_SEPARATE_SERVE, QUORATE_SEPARATE_SERVICE and

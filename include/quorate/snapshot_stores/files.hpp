@@ -33,7 +33,7 @@
 namespace quorate::inline v1::snapshot_stores {
 
 /// Snapshots in files, over the same file policy as the write-ahead log.
-/// doc/formats/snapshot.md has the format.
+/// doc/contributing/formats/snapshot.md has the format.
 ///
 /// The store has a directory of its own, such as `snapshots` in that of the log. There it removes
 /// what it left unfinished, and touches nothing that it did not name. It takes no lock: the log's

@@ -15,10 +15,10 @@ namespace quorate::inline v1::transports {
 
 struct tls;
 
-/// The transport over TCP (doc/formats/wire.md). Each node dials every peer that it wants to send
-/// to. It sends only on connections that it dialled, and receives only on those that it accepted.
-/// So two connections join a pair of nodes, and no rule has to say which of two crossing ones
-/// survives. `on_lost` reports the end of either.
+/// The transport over TCP (doc/contributing/formats/wire.md). Each node dials every peer that it
+/// wants to send to. It sends only on connections that it dialled, and receives only on those that
+/// it accepted. So two connections join a pair of nodes, and no rule has to say which of two
+/// crossing ones survives. `on_lost` reports the end of either.
 ///
 /// Nothing is encrypted, and peers are believed to be whom they say: tls.hpp has the transport for
 /// networks that others can reach.

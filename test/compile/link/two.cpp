@@ -3,7 +3,7 @@
 #include <boost/asio/io_context.hpp>
 #include <quorate.hpp>
 
-// quorate::compiled has it (doc/compile_time.md). The program links only if it has all of it.
+// quorate::compiled has it (doc/vendoring.md). The program links only if it has all of it.
 extern template class quorate::driver::engine<quorate::default_policies>;
 
 char const* other_message();

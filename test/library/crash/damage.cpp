@@ -282,7 +282,7 @@ private:
 
 }  // namespace
 
-// Z83. doc/formats/wal.md has the table.
+// Z83. doc/contributing/formats/wal.md has the table.
 // (rule: damage-is-no-torn-tail)
 BOOST_AUTO_TEST_CASE(a_damaged_log_is_refused_unless_nothing_could_show_the_damage) {
     auto const seed = test::from_environment("QUORATE_SEED", 83);

@@ -189,7 +189,7 @@ BOOST_AUTO_TEST_CASE(a_flipped_bit_below_a_mark_is_refused_and_named) {
 }
 
 BOOST_AUTO_TEST_CASE(damage_of_the_last_batch_before_its_mark_costs_at_most_that_batch) {
-    // What no log can tell from a torn tail; doc/formats/wal.md admits it.
+    // What no log can tell from a torn tail; doc/contributing/formats/wal.md admits it.
     crash_disk clean;
     crash_history h;
     BOOST_REQUIRE(play_on(clean, crash_steps::everything, h));

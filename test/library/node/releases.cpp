@@ -525,7 +525,7 @@ BOOST_AUTO_TEST_CASE(a_durable_machine_keeps_its_session_rows_across_the_upgrade
     BOOST_TEST(*submit(new_session).queued == 7U);
     BOOST_TEST(c.write(c.at(1), second::count{}).what == 1U);
     c.catch_up();
-    constexpr std::size_t answer_offset = 56;  // in a row (doc/formats/sessions.md)
+    constexpr std::size_t answer_offset = 56;  // in a row (doc/contributing/formats/sessions.md)
     for (auto const& stored : databases) {
         BOOST_TEST(stored.last_id == 2U);
         BOOST_TEST(*stored.submitted == 1U);

@@ -161,7 +161,7 @@ BOOST_AUTO_TEST_CASE(foreign_and_damaged_messages_get_their_error) {
         BOOST_CHECK(code(c[2], damaged) == errc::frame_corrupt);
         BOOST_CHECK(code(c[2], sent.substr(0, at)) == errc::frame_corrupt);
     }
-    // The offsets are those of doc/formats/raw_node.md.
+    // The offsets are those of doc/contributing/formats/raw_node.md.
     auto const changed_at = [&](std::size_t at) {
         auto bytes = sent.substr(0, sent.size() - 4);
         bytes[at] ^= 2;

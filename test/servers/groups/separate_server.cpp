@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
-// quorate::hosted has all the code that this macro leaves out (doc/compile_time.md).
+// quorate::hosted has all the code that this macro leaves out (doc/vendoring.md).
 #define QUORATE_SEPARATE_HOST_SERVER
 
 #include <boost/asio/io_context.hpp>

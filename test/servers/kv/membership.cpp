@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // An operator changes the members of real servers with kv_ctl, and what goes wrong. (howto.cpp does
-// what doc/membership_howto.md tells.)
+// what doc/autopilot.md tells.)
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <cstddef>

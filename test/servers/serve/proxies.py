@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""proxies.py STOCK [ROUNDS]: the configurations of doc/proxies.md, on free ports.
+"""proxies.py STOCK [ROUNDS]: the configurations of doc/deployment.md, on free ports.
 
 Three servers are restarted in turn behind nginx and HAProxy, under writes without sessions and with
 watches. No write may end as unknown. Then the leader is killed behind the proxy of its peer port.

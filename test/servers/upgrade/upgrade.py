@@ -72,7 +72,7 @@ class Service(Cluster):
         until("all servers have the new level", lambda: all(map(has_it, IDS)))
 
     def compare_states(self) -> None:
-        """Needs a cluster without load. The format is that of doc/formats/snapshot.md."""
+        """Needs a cluster without load. doc/contributing/formats/snapshot.md has the format."""
         def newest(i: int) -> tuple[int, bytes]:
             files = self[i].dir.glob("snapshots/*.snp")
             index, file = max((int(file.name.split("-")[1]), file) for file in files)

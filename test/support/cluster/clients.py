@@ -91,7 +91,7 @@ def ask(at: str, path: str, body: object = None, tls: ssl.SSLContext | None = No
 
 
 class Stream:
-    """A connection of doc/formats/stream.md."""
+    """A connection of doc/contributing/formats/stream.md."""
 
     def __init__(self, at: str, host: str = "127.0.0.1") -> None:
         with socket.create_connection(endpoint(at), PATIENCE) as connection:

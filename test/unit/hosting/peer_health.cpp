@@ -12,7 +12,7 @@ using hosting::disk_health;
 
 namespace {
 
-// The bits of a pulse are those of doc/formats/host.md.
+// The bits of a pulse are those of doc/contributing/formats/host.md.
 constexpr unsigned full = 4;
 constexpr unsigned exhausted = 8;
 constexpr unsigned slow = 256;

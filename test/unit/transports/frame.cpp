@@ -112,7 +112,7 @@ BOOST_AUTO_TEST_CASE(parcels_survive_however_the_stream_is_cut) {
     }
 }
 
-// doc/formats/wire.md refers to this example.
+// doc/contributing/formats/wire.md refers to this example.
 BOOST_AUTO_TEST_CASE(a_frame_has_the_documented_header) {
     parcel p{
         {{{1}, {0x0A, 0x0B}}, {{2}, {0x0C, 0x0D}}, {5}, {3}, messages::heartbeat{{4}, 9, {17}}},

@@ -53,7 +53,7 @@ BOOST_AUTO_TEST_CASE(a_heartbeat_that_announces_rest_differs_only_in_its_kind) {
     BOOST_TEST((decode_message(66, bytes) == resting));
 }
 
-// doc/formats/wire.md refers to this example.
+// doc/contributing/formats/wire.md refers to this example.
 BOOST_AUTO_TEST_CASE(a_message_has_the_documented_bytes) {
     message m{
         {{1}, {0x0A, 0x0B}}, {{2}, {0x0C, 0x0D}}, {5}, {3}, messages::heartbeat{{4}, 9, {17}}};

@@ -48,7 +48,7 @@ struct rocks_silence : rocksdb::Logger {
 };
 
 /// A power failure can leave a hole in RocksDB's unsynced write-ahead log. Without that log, it
-/// leaves a prefix of the writes, and the node's log has the rest (doc/durable_machines.md).
+/// leaves a prefix of the writes, and the node's log has the rest (doc/existing_programs.md).
 inline rocksdb::WriteOptions without_wal() {
     rocksdb::WriteOptions options;
     options.disableWAL = true;

@@ -10,7 +10,8 @@
 #include "../json.hpp"
 #include "planning.hpp"
 
-/// The bodies of the requests and answers of a host's admin port (doc/admin_http.md). Pure.
+/// The bodies of the requests and answers of a host's admin port (doc/reference/admin_http.md).
+/// Pure.
 namespace quoratectl {
 
 /// GET /v1/status. Nothing if this is not the status of a host.

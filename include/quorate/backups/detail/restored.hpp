@@ -21,7 +21,7 @@ struct restored {
     cluster_id new_cluster;
     /// The backup's quorum system, such as "majority of (1,2,3)".
     std::string old_quorum_system{};
-    /// The payload of the backup's configuration entry (doc/formats/wire.md).
+    /// The payload of the backup's configuration entry (doc/contributing/formats/wire.md).
     shared_bytes old_configuration{};
     codecs::unencoded<bool> is_pending{};  ///< the new cluster waits for its voters
 };

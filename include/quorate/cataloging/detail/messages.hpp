@@ -24,8 +24,8 @@
 #include <variant>
 #include <vector>
 
-/// What hosts tell each other about their catalog (doc/formats/catalog.md). Messages may be lost,
-/// repeated or reordered.
+/// What hosts tell each other about their catalog (doc/contributing/formats/catalog.md). Messages
+/// may be lost, repeated or reordered.
 namespace quorate::inline v1::cataloging {
 
 /// What a host reports of its disk, in bytes. All is zero if it cannot measure the disk.

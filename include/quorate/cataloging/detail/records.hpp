@@ -22,7 +22,7 @@
 #include <variant>
 #include <vector>
 
-/// What a catalog stores (doc/formats/catalog.md).
+/// What a catalog stores (doc/contributing/formats/catalog.md).
 namespace quorate::inline v1::cataloging {
 
 using byte_string = std::vector<std::byte>;

@@ -30,7 +30,7 @@ template <class Policies>
 struct catalog_hooks;
 
 /// What a `host` is a handle to. It does not depend on the state machine, and its functions are
-/// defined in host_engine.hpp, so a program can compile them in one file (doc/compile_time.md).
+/// defined in host_engine.hpp, so a program can compile them in one file (doc/vendoring.md).
 ///
 /// Every function may be called from any thread. The handle, the ports that serve it and each
 /// handler in flight share its ownership.

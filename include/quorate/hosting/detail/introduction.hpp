@@ -19,7 +19,8 @@ namespace quorate::inline v1::hosting {
 /// Whether a program may give this number to a group.
 constexpr bool is_usable(group_id group) { return group && group.value != transports::any_group; }
 
-/// What two hosts tell each other about one group, in a parcel of group 0 (doc/formats/host.md).
+/// What two hosts tell each other about one group, in a parcel of group 0
+/// (doc/contributing/formats/host.md).
 struct introduction {
     /// The reply to a hello that only asks.
     struct answer {

@@ -25,7 +25,8 @@
 #include <utility>
 #include <variant>
 
-/// The records in the entries of a host's log. doc/formats/host.md describes the format.
+/// The records in the entries of a host's log. doc/contributing/formats/host.md describes the
+/// format.
 namespace quorate::inline v1::hosting::records {
 
 inline constexpr std::uint32_t version = 1;

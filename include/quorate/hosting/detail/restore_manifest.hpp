@@ -17,8 +17,8 @@
 
 namespace quorate::inline v1::hosting {
 
-/// What each host that shares a restore knows of the whole (doc/formats/host.md). It has its own
-/// file, which earlier releases ignore.
+/// What each host that shares a restore knows of the whole (doc/contributing/formats/host.md). It
+/// has its own file, which earlier releases ignore.
 struct restore_manifest {
     std::uint32_t backup = 0;                ///< a checksum of the selected groups and their states
     std::vector<node_id> hosts{};            ///< that share the restore, ascending

@@ -19,7 +19,7 @@
 
 /// The bytes of the write-ahead log, and nothing about files or meaning: segment header, batch
 /// header, section header and the records that are no entries (those are encoded by entry.hpp and
-/// lie in the log unmodified). The grammar is in doc/formats/wal.md.
+/// lie in the log unmodified). The grammar is in doc/contributing/formats/wal.md.
 ///
 /// In this batch, node 1 votes for itself in term 1 and appends the command `abc`:
 ///

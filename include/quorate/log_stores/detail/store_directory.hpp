@@ -16,7 +16,8 @@
 
 namespace quorate::inline v1::log_stores {
 
-/// Whether the files are those of a host's backup, complete or not (doc/formats/host.md).
+/// Whether the files are those of a host's backup, complete or not
+/// (doc/contributing/formats/host.md).
 inline bool is_host_backup(std::vector<std::string> const& names) {
     bool has_list = false;
     bool has_group = false;

@@ -30,8 +30,8 @@
 #include <utility>
 #include <vector>
 
-/// The staging directory of a `file_saving_machine`. doc/formats/snapshot.md has the format of a
-/// packed folder. All calls block, and throw if the file system fails.
+/// The staging directory of a `file_saving_machine`. doc/contributing/formats/snapshot.md has the
+/// format of a packed folder. All calls block, and throw if the file system fails.
 namespace quorate::inline v1::machines {
 
 /// Whether this names an entry directly inside a folder (rule: names-stay-in-their-folder).

@@ -18,7 +18,7 @@
 #include <utility>
 #include <vector>
 
-/// A program's quorum rule, which follows the voters and their zones (doc/serve_options.md). Pure.
+/// A program's quorum rule, which follows the voters and their zones (doc/serve.md). Pure.
 namespace quorate::inline v1::piloting {
 
 using ruling::rule_value;

@@ -27,7 +27,7 @@ constexpr void add_to_digest(std::uint64_t& digest, std::uint64_t number) {
 /// A digest of what a system does: its members, its lease, and its answers for all sets. It is
 /// never 0, and depends neither on the type nor on the order of the members. Beyond 16 members, it
 /// covers the canonical gates and a sample of the sets instead. Logs store it, so it must never
-/// change (doc/formats/wire.md). Precondition: the members form an `id_list`.
+/// change (doc/contributing/formats/wire.md). Precondition: the members form an `id_list`.
 template <quorum_rule Q>
 [[gnu::cold]] std::uint64_t digest_of_answers(Q const& q) {
     auto const list = id_list::make(q.members());

@@ -14,7 +14,8 @@
 #include <quorate/transports/detail/wire.hpp>
 #include <vector>
 
-/// What the messages, records and snapshot headers of a raw node share (doc/formats/raw_node.md).
+/// What the messages, records and snapshot headers of a raw node share
+/// (doc/contributing/formats/raw_node.md).
 namespace quorate::inline v1::raw {
 
 enum class frame_type : std::uint8_t { message = 'M', record = 'R', snapshot = 'S' };

@@ -18,7 +18,7 @@
 #include <span>
 #include <string_view>
 
-/// What raw nodes send to each other (doc/formats/raw_node.md).
+/// What raw nodes send to each other (doc/contributing/formats/raw_node.md).
 namespace quorate::inline v1::raw {
 
 /// Asks which store a node has, or answers that. It binds nobody (rule: bound-by-name).

@@ -14,7 +14,7 @@
 #include <string>
 #include <utility>
 
-/// What a raw node stores (doc/formats/raw_node.md).
+/// What a raw node stores (doc/contributing/formats/raw_node.md).
 namespace quorate::inline v1::raw {
 
 /// No stored key, index or start number is higher, so that none can overflow.

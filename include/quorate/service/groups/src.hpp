@@ -14,7 +14,7 @@
 
 /// The process and the host of `serve_groups` with its default policies, for a program
 /// that compiles them once. The CMake target `quorate::serve_groups` does that, and
-/// doc/compile_time.md lists its macros.
+/// doc/vendoring.md lists its macros.
 namespace quorate::inline v1 {
 
 template class driver::engine<hosting::hosted_policies<serve_groups_policies>>;

@@ -31,7 +31,7 @@ struct certificate_files {
     std::string authorities;
 };
 
-/// The waits of a planned stop (doc/proxies.md). Each is from 0 to 2^32 - 1 ms.
+/// The waits of a planned stop (doc/deployment.md). Each is from 0 to 2^32 - 1 ms.
 struct stop_options {
     /// How long the server keeps serving after /ready has begun to fail.
     std::chrono::milliseconds delay{0};

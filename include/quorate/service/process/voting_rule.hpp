@@ -15,7 +15,7 @@
 namespace quorate::inline v1 {
 
 /// A quorum rule that a service applies to its voters and their zones, whichever they are
-/// (doc/serve_options.md). It is empty by default.
+/// (doc/serve.md). It is empty by default.
 ///
 ///     {.rule = [](quorate::votes v) { return v.count() * 2 > v.total() && v.zones() >= 2; }}
 ///     {.rule = {commits, elects}}

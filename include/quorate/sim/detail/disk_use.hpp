@@ -23,8 +23,9 @@
 
 namespace quorate::inline v1::sim {
 
-/// O14: a node's disk holds what doc/snapshots.md says, and no more. This looks at the names of the
-/// files and at the heads of segments, so it costs little, and it changes nothing in the run.
+/// O14: a node's disk holds what doc/state_machines.md says, and no more. This looks at the names
+/// of the files and at the heads of segments, so it costs little, and it changes nothing in the
+/// run.
 class disk_use {
 public:
     disk_use(disk const& d, spoilt_snapshots const& spoilt, shadow const& s) : shadow_{s} {

@@ -19,7 +19,7 @@
 #include <string_view>
 
 /// The bytes of a snapshot file, and nothing about files: a head, checked chunks, a foot. A file
-/// without its foot is no snapshot. doc/formats/snapshot.md has the layout.
+/// without its foot is no snapshot. doc/contributing/formats/snapshot.md has the layout.
 namespace quorate::inline v1::snapshot_stores {
 
 inline constexpr std::uint64_t snapshot_magic = 0x706E732E726F7571U;  // "quor.snp"

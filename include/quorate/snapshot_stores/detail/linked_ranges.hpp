@@ -19,7 +19,7 @@
 namespace quorate::inline v1::snapshot_stores {
 
 /// Bytes of a state that are not in the snapshot's file, but in a *range file* beside it, which a
-/// state machine can share through a hard link (doc/formats/snapshot.md).
+/// state machine can share through a hard link (doc/contributing/formats/snapshot.md).
 struct linked_range {
     std::uint64_t at = 0;  ///< in the state
     std::uint64_t size = 0;

@@ -21,7 +21,7 @@
 #include <utility>
 #include <variant>
 
-/// A frame carries one parcel (doc/formats/wire.md). Layout, little-endian:
+/// A frame carries one parcel (doc/contributing/formats/wire.md). Layout, little-endian:
 ///
 ///     0  crc32c  u32   over [4, 24 + message) and, unless the frame is an append or a piece, over
 ///                      what lies beside the message

@@ -24,9 +24,9 @@
 #include <utility>
 #include <vector>
 
-/// The bytes of a handshake (doc/formats/wire.md). Their outer form never changes, so that programs
-/// of different versions can still tell each other why they refuse. handshake.hpp says how a
-/// handshake is judged.
+/// The bytes of a handshake (doc/contributing/formats/wire.md). Their outer form never changes, so
+/// that programs of different versions can still tell each other why they refuse. handshake.hpp
+/// says how a handshake is judged.
 namespace quorate::inline v1::transports {
 
 /// "quorate", then the version of this outer form.

@@ -17,9 +17,10 @@
 #include <type_traits>
 #include <variant>
 
-/// The bytes of a message (doc/formats/wire.md): both pairs, the term and the start number, then
-/// the fields of its kind, all little-endian and of fixed width. The fields of each kind are listed
-/// once, for both directions, so that reading cannot differ from writing. Pure; nothing allocates.
+/// The bytes of a message (doc/contributing/formats/wire.md): both pairs, the term and the start
+/// number, then the fields of its kind, all little-endian and of fixed width. The fields of each
+/// kind are listed once, for both directions, so that reading cannot differ from writing. Pure;
+/// nothing allocates.
 namespace quorate::inline v1::transports {
 
 namespace wire {

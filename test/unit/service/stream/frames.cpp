@@ -107,7 +107,7 @@ BOOST_AUTO_TEST_CASE(frames_come_back_however_the_bytes_are_cut_and_whichever_ar
     }
 }
 
-// doc/formats/stream.md describes these bytes.
+// doc/contributing/formats/stream.md describes these bytes.
 BOOST_AUTO_TEST_CASE(the_layout_is_fixed) {
     using namespace std::string_literals;
     auto const number = [](char low) { return low + std::string(7, '\0'); };

@@ -17,7 +17,7 @@
 namespace quorate::inline v1::driver {
 
 /// What a server with an automatic start says in handshakes about where it belongs
-/// (doc/formats/wire.md). All fields are empty for other nodes.
+/// (doc/contributing/formats/wire.md). All fields are empty for other nodes.
 struct affiliation {
     /// Identifies the backup from which its cluster was restored. Without a cluster, the server
     /// itself was restored or recovered, and does not serve yet. Otherwise 0.

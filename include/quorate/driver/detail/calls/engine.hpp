@@ -28,7 +28,7 @@ namespace quorate::inline v1::driver {
 
 /// The engine of a node, as its callers know it: from any thread. What is declared here and not
 /// defined stands in driver/engine.hpp, with all that a node is made of. So a program can compile
-/// that in one file, and others need not see it (doc/compile_time.md).
+/// that in one file, and others need not see it (doc/vendoring.md).
 ///
 /// The node's handle and each handler in flight own a share, so that no handler touches a node that
 /// is gone.

@@ -39,7 +39,7 @@ struct result_report {
 
 /// Asks each peer for the checksums of the results that this node has too, and compares them. All
 /// members do that, so a difference is found whichever node leads or has restarted. It has no I/O;
-/// doc/formats/wire.md describes its messages.
+/// doc/contributing/formats/wire.md describes its messages.
 ///
 /// A node remembers `Capacity` checksums, and a message has at most `RunMax`.
 template <std::size_t Capacity, std::size_t RunMax>

@@ -11,7 +11,7 @@
 #include <string>
 
 /// What a node records of the program's store, and what the next start concludes from it
-/// (rule: stores-have-a-history). doc/formats/wal.md has the format. Pure.
+/// (rule: stores-have-a-history). doc/contributing/formats/wal.md has the format. Pure.
 namespace quorate::inline v1::driver {
 
 enum class store_state : std::uint8_t {

@@ -26,7 +26,7 @@ public:
         while (limit_ms() <= ms) ++doublings_;
         return "a snapshot paused writes for " + std::to_string(ms) +
                " ms; keep large data in a quorate::cow_map instead of a std::map, or give the "
-               "state machine a fast freeze() (doc/snapshots.md#large-states)";
+               "state machine a fast freeze() (doc/state_machines.md#large-states)";
     }
 
 private:

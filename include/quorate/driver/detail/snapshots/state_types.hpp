@@ -58,7 +58,7 @@ inline bool has_fields_of_0_3(snapshot_head const& head) {
             codecs::concat({"this program's state differs from that in the snapshot at index ",
                             head.base.at.index.value, ": ", codecs::printable(change),
                             "; undo that change, declare a new field with quorate::since, or ",
-                            "write save and load (see doc/snapshots.md)"})};
+                            "write save and load (see doc/state_machines.md)"})};
 }
 /// A machine with its own `load` passes, and so does a version that the load will refuse.
 inline failure check_state_types(machine_traits const& machine, snapshot_head const& head) {

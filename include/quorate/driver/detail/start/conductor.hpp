@@ -335,7 +335,7 @@ public:
         if (!is_hosted<Policies> && snapshots_.has_lost_count())
             warn(
                 "this node's state is not compared with the others' after a restart; give the "
-                "state machine payload_bytes (doc/durable_machines.md)");
+                "state machine payload_bytes (doc/existing_programs.md)");
         advance(opened);
     }
     /// The store's binding to its cluster is durable.

@@ -16,9 +16,9 @@
 
 namespace quorate::inline v1::driver {
 
-/// From which backup a cluster was restored (doc/formats/wal.md). A restore writes it, and the
-/// other members copy `origin` from their peers. A recovered server writes it at its first start,
-/// without an origin. Earlier releases ignore the file.
+/// From which backup a cluster was restored (doc/contributing/formats/wal.md). A restore writes it,
+/// and the other members copy `origin` from their peers. A recovered server writes it at its first
+/// start, without an origin. Earlier releases ignore the file.
 struct restore_record {
     cluster_id cluster{};
     std::uint64_t origin = 0;  ///< see `affiliation`

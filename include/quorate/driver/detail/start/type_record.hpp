@@ -30,7 +30,7 @@
 
 /// Which types the commands and the stored results in a data directory were written with
 /// (rule: types-checked-at-open). The record has files of its own, which earlier releases ignore;
-/// doc/formats/wal.md describes them.
+/// doc/contributing/formats/wal.md describes them.
 namespace quorate::inline v1::driver {
 
 struct recorded_types {

@@ -26,7 +26,8 @@
 #include <string_view>
 #include <utility>
 
-/// The operator's answers in JSON; doc/admin_http.md lists the fields. What is unknown is null.
+/// The operator's answers in JSON; doc/reference/admin_http.md lists the fields. What is unknown is
+/// null.
 namespace quorate::inline v1::service {
 
 template <class Uuid>

@@ -9,9 +9,9 @@
 #include <string>
 #include <vector>
 
-/// The bodies of the operators' routes (doc/admin_http.md), for servers and for quoratectl. The
-/// names and types of the fields are the released JSON, so fields are only ever added. That
-/// page's lists of fields are generated from the comments above the fields.
+/// The bodies of the operators' routes (doc/reference/admin_http.md), for servers and for
+/// quoratectl. The names and types of the fields are the released JSON, so fields are only ever
+/// added. That page's lists of fields are generated from the comments above the fields.
 namespace quorate::inline v1::service::payloads {
 
 using text = std::optional<std::string>;
@@ -208,7 +208,7 @@ struct member_list {
     /// Which members have returned different results for the same commands, and where first
     /// (doc/repair.md). Null if the node knows of no difference.
     text result_difference{};
-    /// How the quorum system relates to the responding program's rule (doc/serve_options.md):
+    /// How the quorum system relates to the responding program's rule (doc/serve.md):
     /// `follows`, `differs` or `provisional`. Null if the program names no rule.
     text rule{};
     /// Why the cluster does not decide by its intended system, and what to do. Otherwise null.

@@ -21,7 +21,7 @@
 #include <vector>
 
 /// A port is a list of route sets, and each set is a table of rows. Matching, rights, the errors
-/// 404 and 405, OpenAPI and doc/routes.md all follow from those rows. Pure.
+/// 404 and 405, OpenAPI and doc/reference/routes.md all follow from those rows. Pure.
 namespace quorate::inline v1::service {
 
 enum class route_scope : std::uint8_t {

@@ -16,7 +16,8 @@
 #include <string>
 #include <string_view>
 
-/// The client's side of the HTTP exchange that begins a stream (doc/formats/stream.md). Pure.
+/// The client's side of the HTTP exchange that begins a stream
+/// (doc/contributing/formats/stream.md). Pure.
 namespace quorate::inline v1::service {
 
 /// `token` may be empty. Precondition: neither text contains a line end.

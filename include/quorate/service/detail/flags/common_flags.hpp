@@ -199,7 +199,7 @@ inline constexpr char const* port_tls_help =
 [[gnu::cold]] inline void add_admin_port_flags(flag_table& t, process_options& o) {
     t.group(flag_headings::basics);
     t.add("--admin", "[HOST:]PORT",
-          "an HTTP port for quoratectl, with a status page and metrics (doc/admin.md). HOST "
+          "an HTTP port for quoratectl, with a status page and metrics (doc/applications.md). HOST "
           "defaults to 127.0.0.1. An address that other hosts can reach requires --admin-tls and "
           "--access, or --trust-network",
           text_into(o.admin));

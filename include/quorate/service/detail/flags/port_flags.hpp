@@ -150,7 +150,7 @@ void add_http_flags(flag_table& t, Options& o) {
 [[gnu::cold]] inline void add_stop_flags(flag_table& t, stop_options& o) {
     add_time_flag(t, "--stop-delay",
                   "after SIGTERM or SIGINT, keeps serving for TIME while /ready fails, so that "
-                  "load balancers stop sending requests (doc/proxies.md)",
+                  "load balancers stop sending requests (doc/deployment.md)",
                   o.delay, 0);
     add_time_flag(t, "--stop-timeout",
                   "after --stop-delay, rejects new requests, and waits up to TIME for the accepted "

@@ -25,9 +25,9 @@
 
 namespace quorate::inline v1::service {
 
-/// The metrics of a server's port (doc/metrics.md). Labels come from the state machine's types,
-/// never from a request, so their number is fixed. The port's strand counts, and any thread may
-/// call `text`.
+/// The metrics of a server's port (doc/reference/metrics.md). Labels come from the state machine's
+/// types, never from a request, so their number is fixed. The port's strand counts, and any thread
+/// may call `text`.
 class service_metrics {
 public:
     using clock = std::chrono::steady_clock;

@@ -23,7 +23,8 @@
 #include <utility>
 #include <vector>
 
-/// The file of `--save-results` and `--compare-results`; doc/formats/results.md has its format.
+/// The file of `--save-results` and `--compare-results`; doc/contributing/formats/results.md has
+/// its format.
 namespace quorate::inline v1::service {
 
 /// What a program did with a log.

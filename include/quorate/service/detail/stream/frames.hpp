@@ -19,7 +19,8 @@
 #include <string_view>
 #include <utility>
 
-/// The frames of the binary stream between a client and a server (doc/formats/stream.md). Pure.
+/// The frames of the binary stream between a client and a server
+/// (doc/contributing/formats/stream.md). Pure.
 namespace quorate::inline v1::service {
 
 /// The path and the `Upgrade` field of the HTTP request that begins a stream.

@@ -18,7 +18,7 @@
 #include <string>
 #include <vector>
 
-/// The bodies of the stream's frames (doc/formats/stream.md). Pure.
+/// The bodies of the stream's frames (doc/contributing/formats/stream.md). Pure.
 ///
 /// `write` writes the fields of a message and returns its payload, which follows them. `read` is
 /// the inverse, and a payload then refers to the bytes of the frame. Commands, queries, results and

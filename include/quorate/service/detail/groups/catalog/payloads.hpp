@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-/// The bodies of the catalog's routes (doc/admin_http.md), for servers and for quoratectl. Fields
-/// are only ever added. A set of groups is a text such as "1-3000,4000".
+/// The bodies of the catalog's routes (doc/reference/admin_http.md), for servers and for
+/// quoratectl. Fields are only ever added. A set of groups is a text such as "1-3000,4000".
 namespace quorate::inline v1::service::payloads {
 
 /// The largest backup of a catalog that a port accepts.
@@ -109,8 +109,8 @@ struct catalog_overview {
     std::vector<listed_host> hosts{};
     /// Each zone's `name`, with `needed_by` and `sole_copies` as for a host.
     std::vector<listed_zone> zones{};
-    /// Counts the groups by state and trouble (doc/metrics.md), and those that are `moving`,
-    /// `weakened` or `without_room`.
+    /// Counts the groups by state and trouble (doc/reference/metrics.md), and those that are
+    /// `moving`, `weakened` or `without_room`.
     group_counts groups{};
     /// Counted since the leader's election.
     std::uint64_t moves_done = 0, moves_failed = 0, replicas_deleted = 0;

@@ -16,7 +16,7 @@
 
 namespace quorate::inline v1::service {
 
-/// The body of a host's file of results (doc/formats/results.md).
+/// The body of a host's file of results (doc/contributing/formats/results.md).
 struct saved_group_results {
     std::map<std::uint64_t, saved_results> groups;
 

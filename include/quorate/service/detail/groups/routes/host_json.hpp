@@ -16,7 +16,7 @@
 #include <string>
 #include <string_view>
 
-/// A host's answers in JSON; doc/admin_http.md lists the fields. What is unknown is null.
+/// A host's answers in JSON; doc/reference/admin_http.md lists the fields. What is unknown is null.
 namespace quorate::inline v1::service {
 
 /// GET /v1/status
