@@ -9,6 +9,7 @@
 #include <memory>
 #include <quorate/service/detail/client/trust.hpp>
 #include <quorate/service/detail/text/escape.hpp>
+#include <quorate/service/detail/text/loopback.hpp>
 #include <set>
 #include <string>
 #include <string_view>

@@ -15,6 +15,7 @@
 #include <quorate/service/detail/admin/routes.hpp>
 #include <quorate/service/detail/admin/visible_addresses.hpp>
 #include <quorate/service/detail/http/port.hpp>
+#include <quorate/transports/detail/loopback.hpp>
 #include <string>
 #include <utility>
 
@@ -82,7 +83,7 @@ struct route_call {
     http_responder const& respond;
     bool is_stopping;  ///< a planned stop has begun at the port
 
-    bool is_local() const { return is_loopback(client.from); }
+    bool is_local() const { return transports::is_loopback(client.from); }
     /// None for the default group, whether the path names it or not.
     group_id group_key() const {
         return route.group == port.owner->default_group ? group_id{} : route.group;

@@ -8,6 +8,7 @@
 #include <quorate/service/detail/admin/cluster_view.hpp>
 #include <quorate/service/detail/port/exposure.hpp>
 #include <quorate/service/detail/text/addresses.hpp>
+#include <quorate/service/detail/text/loopback.hpp>
 #include <string>
 
 namespace quorate::inline v1::service {

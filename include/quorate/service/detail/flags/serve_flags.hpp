@@ -9,6 +9,7 @@
 #include <quorate/service/detail/flags/server_settings.hpp>
 #include <quorate/service/detail/flags/standard_flags.hpp>
 #include <quorate/service/detail/port/exposure.hpp>
+#include <quorate/service/detail/text/loopback.hpp>
 #include <quorate/service/machine/options.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/options.hpp>

@@ -25,6 +25,7 @@
 #include <quorate/service/detail/machine/watch_desk.hpp>
 #include <quorate/service/detail/process/client_limit.hpp>
 #include <quorate/service/detail/stream/server_stream.hpp>
+#include <quorate/service/detail/text/loopback.hpp>
 #include <quorate/service/machine/options.hpp>
 #include <span>
 #include <string>

@@ -7,7 +7,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/service/detail/text/loopback.hpp>
+#include <quorate/transports/detail/loopback.hpp>
 #include <span>
 #include <string>
 
@@ -26,8 +26,8 @@ struct port_protection {
 inline failure check_exposure(std::string const& address,
                               std::span<boost::asio::ip::tcp::endpoint const> all,
                               port_protection const& p, std::string const& remedy) {
-    bool const is_local =
-        std::ranges::all_of(all, [](auto const& at) { return is_loopback(at.address()); });
+    bool const is_local = std::ranges::all_of(
+        all, [](auto const& at) { return transports::is_loopback(at.address()); });
     if (is_local || p.trusts_network || (p.has_tls && p.has_access_file)) return {};
     auto const* const lacks = p.has_tls           ? "no access file"
                               : p.has_access_file ? "no TLS"

@@ -12,15 +12,13 @@
 
 namespace quorate::inline v1::service {
 
-using transports::is_loopback;
-
 /// Whether the host of "host:port" is "localhost" or a loopback address. It looks up no name.
 inline bool is_loopback(std::string_view address) {
     auto const parts = parse_strict_address(address);
     if (!parts) return false;
     boost::system::error_code ec;
     auto const numeric = boost::asio::ip::make_address(parts->host, ec);
-    return ec ? same_word(parts->host, "localhost") : is_loopback(numeric);
+    return ec ? same_word(parts->host, "localhost") : transports::is_loopback(numeric);
 }
 
 }  // namespace quorate::inline v1::service
