@@ -9,7 +9,7 @@
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
 #include <cstddef>
-#include <quorate/service/detail/text/escape.hpp>
+#include <quorate/detail/utf8.hpp>
 #include <string>
 #include <string_view>
 #include <tools/quoratectl/common/table.hpp>
@@ -25,7 +25,7 @@ inline std::string as_words(std::string_view name) {
 }
 inline std::string as_cell(boost::json::value const& v) {
     if (!v.is_string()) return boost::json::serialize(v);
-    return quorate::service::terminal_text(v.get_string());
+    return quorate::codecs::printable_utf8(v.get_string());
 }
 
 /// Numbers stand on the right of their column, texts on the left.

@@ -8,7 +8,6 @@
 #include <cstddef>
 #include <memory>
 #include <quorate/service/detail/client/trust.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <quorate/service/detail/text/loopback.hpp>
 #include <set>
 #include <string>
@@ -96,14 +95,14 @@ public:
                         : "the connection to another host has no TLS: ") +
                    "use --cacert, or allow it with --trust-network";
         if (auto const text = a.text(); !text.empty())
-            return at_.text + " refuses: " + service::terminal_text(text);
+            return at_.text + " refuses: " + printable_utf8(text);
         return at_.text + " answers with HTTP status " + std::to_string(a.status) +
                ", but not as an admin port does: check the address";
     }
     /// The server's own explanation of a failure, escaped, or else the `complaint`.
     std::string reason(http_answer const& a) const {
         auto const text = a.text();
-        return a.is_denied() || text.empty() ? complaint(a) : service::terminal_text(text);
+        return a.is_denied() || text.empty() ? complaint(a) : printable_utf8(text);
     }
 
 private:

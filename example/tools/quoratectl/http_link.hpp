@@ -8,7 +8,6 @@
 #include <cstdio>
 #include <future>
 #include <memory>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <utility>
 #include "admin_client.hpp"
@@ -68,7 +67,7 @@ inline answer answer_of(admin_client const& client, http_answer const& a, bool i
     auto const text = a.text();
     auto const line = client.reason(a);
     switch (a.outcome()) {
-        case request_outcome::applied: return {done, service::terminal_text(text), {}, fields};
+        case request_outcome::applied: return {done, printable_utf8(text), {}, fields};
         case request_outcome::try_again: return {try_again, line, {}, fields};
         case request_outcome::rejected: return {refused, line, {}, fields};
         case request_outcome::planned:

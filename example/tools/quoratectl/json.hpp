@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/detail/utf8.hpp>
 #include <quorate/observers/detail/text.hpp>
 #include <quorate/service/detail/admin/cluster_request.hpp>
 #include <quorate/service/detail/admin/cluster_view.hpp>
@@ -16,7 +17,6 @@
 #include <quorate/service/detail/json/parser.hpp>
 #include <quorate/service/detail/json/tokens.hpp>
 #include <quorate/service/detail/json/writer.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,9 +47,10 @@ inline json_tokens result_of(json_tokens answer) {
     return result;
 }
 
-/// One character of a JSON string, as "\u202e" if a terminal would act on it.
+/// One character of a JSON string, as "\u202e" if `printable_utf8` would escape it. That
+/// function's escapes are not JSON.
 inline std::string harmless_character(std::string_view c) {
-    if (!quorate::observers::is_control_character(c) && !service::changes_layout(c))
+    if (!quorate::codecs::is_control_character(c) && !quorate::codecs::is_invisible_character(c))
         return std::string{c};
     unsigned code = static_cast<unsigned char>(c.front()) & (c.size() == 3 ? 0x0FU : 0x7FU);
     if (c.size() == 2) code &= 0x1FU;

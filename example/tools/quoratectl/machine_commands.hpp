@@ -11,7 +11,6 @@
 #include <optional>
 #include <quorate/service/detail/client/address_book.hpp>
 #include <quorate/service/detail/json/writer.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <thread>
 #include <utility>
@@ -130,7 +129,7 @@ private:
         for (auto const& s : seen.servers)
             if (!s.runs())
                 seen.missing.push_back(s.at.text + " is not a running member: its state is " +
-                                       service::terminal_text(s.state));
+                                       printable_utf8(s.state));
         std::erase_if(seen.servers, [](seen_server const& s) { return !s.runs(); });
         if (seen.servers.empty())
             return try_result{{.error = joined(seen.missing, "; ")},

@@ -7,6 +7,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
+#include <quorate/detail/utf8.hpp>
 #include <quorate/service/detail/process/own_process.hpp>
 #include <quorate/service/detail/text/odd_characters.hpp>
 #include <span>
@@ -71,7 +72,7 @@ ending run_node_command(runner_kind kind, options const& o, credentials const& o
 
 ending run_at_nodes(runner_kind kind, options& o, credentials& own) {
     if (auto const bad = own.group ? locate_group(o, own) : ""; !bad.empty())
-        return fail(exit_code::refused, service::terminal_text(bad));
+        return fail(exit_code::refused, quorate::codecs::printable_utf8(bad));
     // If only hosts answer, one line of advice replaces the complaints about each address.
     std::atomic<bool> met_a_host = false;
     std::atomic<bool> met_a_node = false;
@@ -85,7 +86,7 @@ ending run_at_nodes(runner_kind kind, options& o, credentials& own) {
     };
     auto e = run_node_command(kind, o, own, link);
     if (e.code == exit_code::refused && met_a_host && !met_a_node)
-        e.error = service::terminal_text(not_for_hosts_text(o.words));
+        e.error = quorate::codecs::printable_utf8(not_for_hosts_text(o.words));
     return e;
 }
 

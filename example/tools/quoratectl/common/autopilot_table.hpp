@@ -9,7 +9,6 @@
 #include <cstdint>
 #include <quorate/piloting/detail/reasons.hpp>
 #include <quorate/service/detail/admin/payloads.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <vector>
 #include "seen_server.hpp"
@@ -34,7 +33,7 @@ inline table_row row_of(service::payloads::autopilot_server const& s) {
 inline std::string autopilot_table(service::payloads::autopilot const& a) {
     std::string out;
     auto const line = [&](std::string const& name, std::string const& text) {
-        if (!text.empty()) out += service::terminal_text(name + ": " + text) + "\n";
+        if (!text.empty()) out += printable_utf8(name + ": " + text) + "\n";
     };
     line("autopilot", a.state + " (" + node_name({a.leader}) + " leads)" +
                           (a.needs_operator ? "; NEEDS AN OPERATOR" : ""));

@@ -7,7 +7,6 @@
 #include <cstdint>
 #include <cstdio>
 #include <quorate/service/detail/json/writer.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -41,7 +40,7 @@ inline std::string terminal_lines(std::string_view text) {
     while (!text.empty()) {
         auto const line = text.substr(0, text.find('\n'));
         text.remove_prefix(std::min(line.size() + 1, text.size()));
-        out += service::terminal_text(line) + "\n";
+        out += printable_utf8(line) + "\n";
     }
     return out;
 }

@@ -8,7 +8,6 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/service/detail/admin/cluster_view.hpp>
 #include <quorate/service/detail/admin/program_versions.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <vector>
 #include "seen_server.hpp"
@@ -29,7 +28,7 @@ inline char const* role_text(service::member_view const& m) {
 
 /// A line that says whether the cluster is protected; empty unless a leader has reported that.
 inline std::string protection_line(service::cluster_view const& v) {
-    return v.protection.empty() ? "" : "\n" + service::terminal_text(v.protection) + "\n";
+    return v.protection.empty() ? "" : "\n" + printable_utf8(v.protection) + "\n";
 }
 
 inline std::string reachability_text(service::member_view const& m, quorate::node_id asked) {
@@ -71,11 +70,10 @@ inline std::string programs_text(service::cluster_view const& v, std::string con
         return "";
     std::string out = "\n";
     for (auto const& p : service::programs_of(v.members))
-        out += p.nodes + ": " + service::terminal_text(p.program) +
-               (p.is_old ? "; OLD PROGRAM\n" : "\n");
+        out += p.nodes + ": " + printable_utf8(p.program) + (p.is_old ? "; OLD PROGRAM\n" : "\n");
     auto const release = service::release_state_of(v);
     if (release.text.empty()) return out;
-    out += service::terminal_text(release.text) + ".\n";
+    out += printable_utf8(release.text) + ".\n";
     if (!release.needs_upgrade) return out;
     return out + "When all servers run the new program and you will not go back, run: " + tool +
            " upgrade\n";
@@ -84,8 +82,7 @@ inline std::string programs_text(service::cluster_view const& v, std::string con
 /// Empty unless the leader has an autopilot, or it is paused.
 inline std::string autopilot_line(service::cluster_view const& v) {
     if (!v.autopilot && !v.autopilot_paused) return "";
-    return "\nautopilot: " + service::terminal_text(v.autopilot ? v.autopilot->text : "paused") +
-           "\n";
+    return "\nautopilot: " + printable_utf8(v.autopilot ? v.autopilot->text : "paused") + "\n";
 }
 
 /// A line of warning if the server's disk is low or worse; otherwise empty.
@@ -106,14 +103,14 @@ inline std::string members_table(service::cluster_view const& v, std::string con
         if (has_zones) rows.back().push_back(m.zone.empty() ? "-" : m.zone);
         rows.back().push_back(state_text(m, v, program));
     }
-    auto out = "quorum system: " + service::terminal_text(v.system) + "  (configuration " +
+    auto out = "quorum system: " + printable_utf8(v.system) + "  (configuration " +
                std::to_string(v.at.index.value) + (v.committed ? "" : ", not committed") +
                ", commit index " + std::to_string(v.commit.value) + ")\n";
     if (v.rule == "follows") out += "it follows the program's rule\n";
-    if (!v.change.empty()) out += "change in progress: " + service::terminal_text(v.change) + "\n";
+    if (!v.change.empty()) out += "change in progress: " + printable_utf8(v.change) + "\n";
     out += aligned(rows, [](std::size_t i) { return i == 0 || i == 3 || i == 4; });
     for (auto const* const warning : {&v.result_difference, &v.system_warning})
-        if (!warning->empty()) out += "\nWARNING: " + service::terminal_text(*warning) + "\n";
+        if (!warning->empty()) out += "\nWARNING: " + printable_utf8(*warning) + "\n";
     return out + protection_line(v) + autopilot_line(v) + programs_text(v, program);
 }
 

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <quorate/detail/utf8.hpp>
 #include <quorate/service/detail/admin/cluster_request.hpp>
 #include <quorate/service/detail/admin/cluster_view.hpp>
 #include <quorate/service/detail/client/address_book.hpp>
@@ -22,6 +23,7 @@
 namespace quoratectl {
 
 namespace service = quorate::service;
+using quorate::codecs::printable_utf8;
 using steady = std::chrono::steady_clock;
 using quorate::group_id, quorate::node_id;
 using service::group_number_max, service::group_set, service::parse_group;

@@ -10,7 +10,6 @@
 #include <functional>
 #include <future>
 #include <quorate/service/detail/client/address_book.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <thread>
 #include <utility>
@@ -166,7 +165,7 @@ private:
         auto const prefix = at.is_learned() ? node_name(at.node) + ": " : "";
         if (auto const* const absent = std::get_if<absence>(&found)) {
             if (absent->lacks_group && at.pinned) return;
-            all.missing.push_back(prefix + service::terminal_text(absent->text));
+            all.missing.push_back(prefix + printable_utf8(absent->text));
             if (absent->is_denied) all.denied.push_back(at);
             return;
         }
@@ -240,7 +239,7 @@ private:
         std::string notes;
         for (auto const& s : seen.servers)
             if (!s.note.empty())
-                notes += "\n  " + node_name(s.id) + " reports: " + service::terminal_text(s.note);
+                notes += "\n  " + node_name(s.id) + " reports: " + printable_utf8(s.note);
         if (std::ranges::all_of(seen.servers, &seen_server::waits))
             return texts.no_cluster + missing + notes;
         if (auto const waiting = waiting_text(seen.servers); !waiting.empty())

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <quorate/service/detail/text/escape.hpp>
+#include <quorate/detail/utf8.hpp>
 #include <string>
 #include <vector>
 
@@ -27,7 +27,7 @@ std::string aligned(std::vector<table_row> rows, IsNumber is_number, std::size_t
     std::vector<std::size_t> width(rows.front().size());
     for (auto& row : rows)
         for (std::size_t i = 0; i < row.size(); ++i) {
-            row[i] = quorate::service::terminal_text(row[i]);
+            row[i] = quorate::codecs::printable_utf8(row[i]);
             if (row[i].size() <= width_max) width[i] = std::max(width[i], characters(row[i]));
         }
     std::string out;

@@ -11,7 +11,6 @@
 #include <cstdint>
 #include <cstdio>
 #include <map>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <utility>
 #include <vector>
@@ -75,7 +74,7 @@ inline std::string top_notes(moment const& now) {
     std::string out;
     for (auto const& s : now.seen.servers) {
         auto const add = [&](std::string const& text) {
-            out += node_name(s.id) + ": " + service::terminal_text(text) + "\n";
+            out += node_name(s.id) + ": " + printable_utf8(text) + "\n";
         };
         if (!s.stalled.empty())
             add(s.stalled == "machine" ? "its state machine is stalled"
@@ -88,7 +87,7 @@ inline std::string top_notes(moment const& now) {
         if (!s.runs()) add(s.note);
         else if (!s.leader) add("it knows no leader; " + s.note);
     }
-    for (auto const& text : now.seen.missing) out += service::terminal_text(text) + "\n";
+    for (auto const& text : now.seen.missing) out += printable_utf8(text) + "\n";
     if (!informant_of(now.seen.servers))
         if (auto const waiting = waiting_text(now.seen.servers); !waiting.empty())
             out += waiting + "\n";
@@ -121,7 +120,7 @@ inline std::string top_table(moment const& now, moment const& before,
     }
     return (guide->leader ? node_name(guide->leader) : "nobody") + " leads in term " +
            std::to_string(guide->term) +
-           "; quorum system: " + service::terminal_text(guide->members->system) + "\n\n" +
+           "; quorum system: " + printable_utf8(guide->members->system) + "\n\n" +
            aligned(rows, [](std::size_t i) { return i != 1; }) + protection_line(*guide->members) +
            top_notes(now);
 }

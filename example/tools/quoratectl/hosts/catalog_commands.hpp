@@ -157,7 +157,7 @@ private:
                 return p;
             });
         });
-        if (!before.is_done) return catalog_result::refusal(service::terminal_text(before.why));
+        if (!before.is_done) return catalog_result::refusal(printable_utf8(before.why));
         auto r = record(command_.plan);
         if (!r.is_done()) return r;
         r.done = host.replicas;
@@ -257,7 +257,7 @@ private:
         r.meaning.text =
             (r.is_recorded ? "the catalog has recorded the request, but has not finished it: "
                            : "the autopilot has not settled: ") +
-            service::terminal_text(p.why);
+            printable_utf8(p.why);
         if (!p.is_stuck)
             r.meaning.text +=
                 "\nthe time for waiting (--wait) is over; the catalog goes on, and you can repeat "
@@ -282,7 +282,7 @@ inline catalog_result found_catalog(options const& o, credentials const& own, su
     auto m = request_of(c);
     if (c.file)
         if (auto const bad = read_catalog_file(*c.file, m.backup.emplace()))
-            return catalog_result::refusal(service::terminal_text(bad.text));
+            return catalog_result::refusal(printable_utf8(bad.text));
     auto const& asked = *std::ranges::min_element(given.hosts, {}, [](auto const& each) {
         return std::pair{each.second.is_witness, each.second.catalog.empty()};
     });
@@ -321,7 +321,7 @@ inline ending run_catalog_command(options const& o, credentials const& own, surv
     if (why.empty() && !given.has_catalog() && !c.is(adopt))
         why = "these hosts have no catalog, and so no autopilot: 'catalog adopt' creates one";
     if (!why.empty()) {
-        auto const r = catalog_result::refusal(service::terminal_text(why));
+        auto const r = catalog_result::refusal(printable_utf8(why));
         return c.changes() ? r.to_ending(c.plan) : ending_of(r.meaning);
     }
     if (c.is(adopt, rebuild)) return found_catalog(o, own, given, c).to_ending(c.plan);

@@ -89,7 +89,7 @@ inline std::string catalog_table(payloads::catalog_overview const& all) {
     using std::to_string;
     std::string out;
     auto const line = [&](std::string const& name, std::string const& text) {
-        if (!text.empty()) out += service::terminal_text(name + ": " + text) + "\n";
+        if (!text.empty()) out += printable_utf8(name + ": " + text) + "\n";
     };
     line("autopilot",
          all.phase + (all.leader ? " (" + host_name({*all.leader}) + " leads the catalog)" : ""));

@@ -46,7 +46,7 @@ inline ending list_hosts(options const& o, credentials const& own, host_request 
                  : hosts_table(seen, read_catalog<catalog_overview>(own, seen, "/v1/catalog", false)
                                          .value_or(catalog_overview{}));
     if (!seen.refusal.empty()) e.code = exit_code::refused;
-    e.error = service::terminal_text(seen.refusal);
+    e.error = printable_utf8(seen.refusal);
     return e;
 }
 

@@ -8,7 +8,6 @@
 #include <cstdint>
 #include <map>
 #include <quorate/service/detail/json/writer.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -38,7 +37,7 @@ public:
         std::uint64_t more = 0;
         for (std::size_t i = 0; i < all_.size(); ++i) {
             auto const& [text, groups] = all_[i];
-            if (i < lines_max) out += "\n  " + groups.name() + ": " + service::terminal_text(text);
+            if (i < lines_max) out += "\n  " + groups.name() + ": " + printable_utf8(text);
             else more += groups.count();
         }
         return more == 0 ? out : out + "\n  and " + count_text(more) + " more; --json lists all";
@@ -72,7 +71,7 @@ inline std::string missing_lines(std::vector<missing_host> const& missing, node_
     for (auto const& m : missing)
         if (!expected || m.id != expected)
             out += "\nwarning: the replicas of a missing host are left out: " +
-                   service::terminal_text(missing_text(m));
+                   printable_utf8(missing_text(m));
     return out;
 }
 
@@ -187,7 +186,7 @@ inline ending report_of(host_request const& r, run_result const& run) {
     if (run.may_be_undone && done != 0)
         e.text.append("\nwarning: ").append(service::autopilot_may_undo);
     std::vector<std::string> errors;
-    if (!run.refusal.empty()) errors.push_back(service::terminal_text(run.refusal));
+    if (!run.refusal.empty()) errors.push_back(printable_utf8(run.refusal));
     else if (r.verb == host_verb::destroy && !run.missing.empty() &&
              run.groups.entries().size() < r.groups.count())
         errors.push_back("a missing host may have " +

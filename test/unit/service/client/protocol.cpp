@@ -7,6 +7,7 @@
 #include <chrono>
 #include <cstdint>
 #include <map>
+#include <quorate/detail/utf8.hpp>
 #include <quorate/service/detail/client/protocol.hpp>
 #include <string>
 #include <support/stream_peer.hpp>
@@ -472,7 +473,8 @@ BOOST_AUTO_TEST_CASE(a_timeout_has_the_servers_reason_for_queue_full) {
     rig r{{.servers = {"a:1"}}};
     r.a.rejects = errc::queue_full;
     auto const text = quorate::message_of(r.end_of(r.call(call_kind::read, "q", 1s), 1s));
-    BOOST_TEST(text.ends_with("the last error was: " + terminal_text("no\x1b")), text);
+    BOOST_TEST(text.ends_with("the last error was: " + quorate::codecs::printable_utf8("no\x1b")),
+               text);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -1,6 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
+#include <quorate/detail/utf8.hpp>
 #include <quorate/service/detail/json/writer.hpp>
 #include <quorate/service/detail/text/escape.hpp>
 #include <string>
@@ -8,6 +9,7 @@
 BOOST_AUTO_TEST_SUITE(service_text_escape)
 
 using namespace quorate::service;
+using quorate::codecs::printable_utf8;
 
 // (rule: text-stays-text)
 BOOST_AUTO_TEST_CASE(no_text_becomes_markup) {
@@ -16,11 +18,19 @@ BOOST_AUTO_TEST_CASE(no_text_becomes_markup) {
 }
 
 BOOST_AUTO_TEST_CASE(no_text_controls_a_terminal) {
-    BOOST_TEST(terminal_text("a\x1B[2J\r\n\x7F") == R"(a\x1b[2J\x0d\x0a\x7f)");
-    BOOST_TEST(terminal_text("\xC2\x9B\x9B") == R"(\xc2\x9b\x9b)");
-    BOOST_TEST(terminal_text(std::string{'\xE2', '\x80', '\xAE'}) == R"(\xe2\x80\xae)");
-    BOOST_TEST(terminal_text("gr\xC3\xB6\xC3\x9F \xE2\x80\x93") ==
+    BOOST_TEST(printable_utf8("a\x1B[2J\r\n\x7F") == R"(a\x1b[2J\x0d\x0a\x7f)");
+    BOOST_TEST(printable_utf8("\xC2\x9B\x9B") == R"(\xc2\x9b\x9b)");
+    BOOST_TEST(printable_utf8(std::string{'\xE2', '\x80', '\xAE'}) == R"(\xe2\x80\xae)");
+    BOOST_TEST(printable_utf8("gr\xC3\xB6\xC3\x9F \xE2\x80\x93") ==
                "gr\xC3\xB6\xC3\x9F \xE2\x80\x93");
+}
+
+BOOST_AUTO_TEST_CASE(no_character_is_invisible_on_a_terminal) {
+    BOOST_TEST(printable_utf8("a\u00A0b\u200B\uFEFF") == R"(a\xc2\xa0b\xe2\x80\x8b\xef\xbb\xbf)");
+    BOOST_TEST(printable_utf8("\u2028\u2029") == R"(\xe2\x80\xa8\xe2\x80\xa9)");
+    BOOST_TEST(printable_utf8(std::string{'\xE2', '\x81', '\xA6'}) == R"(\xe2\x81\xa6)");
+    auto const once = printable_utf8("\u00A0\x1B\xFF");
+    BOOST_TEST(printable_utf8(once) == once);
 }
 
 BOOST_AUTO_TEST_CASE(no_text_ends_a_json_string) {

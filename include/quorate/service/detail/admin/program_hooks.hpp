@@ -6,6 +6,7 @@
 #include <atomic>
 #include <functional>
 #include <mutex>
+#include <quorate/detail/utf8.hpp>
 #include <quorate/observers/detail/exposition.hpp>
 #include <quorate/observers/hints.hpp>
 #include <quorate/observers/metrics.hpp>
@@ -13,7 +14,6 @@
 #include <quorate/service/detail/http/guard.hpp>
 #include <quorate/service/detail/http/message.hpp>
 #include <quorate/service/detail/port/reload_metrics.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <utility>
 
@@ -39,7 +39,7 @@ public:
         is_revoked_ = true;
     }
     void log(std::string const& text, events::severity level = events::severity::info) {
-        auto const line = owner_ + ": " + terminal_text(text);
+        auto const line = owner_ + ": " + codecs::printable_utf8(text);
         std::lock_guard const lock{guard_};
         if (!log_) observers::to_stderr{}(line);
         else if (!is_revoked_) log_.write(line, level);

@@ -4,10 +4,10 @@
 #define QUORATE_SERVICE_DETAIL_CLIENT_REFUSAL_HPP
 
 #include <cstdint>
+#include <quorate/detail/utf8.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
 #include <quorate/node/retry.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <string_view>
 
@@ -37,7 +37,7 @@ inline refusal_scope scope_of(errc e) {
 
 /// A server's explanation of an error, as a line of limited length (rule: text-stays-text).
 inline std::string server_line(errc e, std::string_view text) {
-    return text.empty() ? to_string(e) : terminal_text(text.substr(0, 400));
+    return text.empty() ? to_string(e) : codecs::printable_utf8(text.substr(0, 400));
 }
 
 }  // namespace quorate::inline v1::service

@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_DETAIL_JSON_MAPPING_HPP
 
 #include <quorate/detail/concat.hpp>
+#include <quorate/detail/utf8.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/service/detail/json/parser.hpp>
@@ -13,7 +14,6 @@
 #include <quorate/service/detail/json/value_reader.hpp>
 #include <quorate/service/detail/json/value_writer.hpp>
 #include <quorate/service/detail/json/writer.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <quorate/service/json/options.hpp>
 #include <string>
 #include <string_view>
@@ -32,7 +32,7 @@ failure read_json(std::string_view text, json_type const& type, void* value,
     auto bad = parse_json(text, tokens, limits.tokens_max);
     json_value_reader in{tokens, limits.value_bytes_max, limits.lenient};
     if (!bad) bad = in.read_whole(type, value);
-    bad.text = terminal_text(bad.text);
+    bad.text = codecs::printable_utf8(bad.text);
     return bad;
 }
 

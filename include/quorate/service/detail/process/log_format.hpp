@@ -7,9 +7,9 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdio>
+#include <quorate/detail/utf8.hpp>
 #include <quorate/observer.hpp>
 #include <quorate/observers/detail/text.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string>
 #include <string_view>
 
@@ -43,7 +43,8 @@ struct log_format {
         std::string out = is_journal ? syslog_prefixes[at] : "";
         if (!is_json) {
             if (!is_journal) out = log_time(now) + " " + names[at] + " ";
-            return out + terminal_text(program) + ": " + terminal_text(text) + "\n";
+            return out + codecs::printable_utf8(program) + ": " + codecs::printable_utf8(text) +
+                   "\n";
         }
         out += R"({"time":")" + log_time(now) + R"(","level":")" + names[at] + R"(","program":)";
         observers::append_json_string(out, program);
