@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <quorate/codecs/crc32c.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/service/detail/admin/backup_desk.hpp>
@@ -35,7 +36,7 @@ inline std::string chunk_reply(std::uint32_t checksum, std::string_view bytes) {
 }
 
 inline void read_backup(backup_desk& desk, std::string_view name, std::uint64_t number,
-                        callback<std::string> done) {
+                        std::function<void(std::string)> done) {
     auto const b = desk.find(name);
     if (!b || b->from.id.digest.chunks < number)
         return done(error_reply("ERR this server no longer has that backup: start a new one"));
@@ -53,7 +54,7 @@ inline void read_backup(backup_desk& desk, std::string_view name, std::uint64_t 
 }
 
 /// Runs CLUSTER.BACKUP, and calls `done` with the reply, perhaps at once.
-inline void run_backup(backup_desk& desk, request const& r, callback<std::string> done) {
+inline void run_backup(backup_desk& desk, request const& r, std::function<void(std::string)> done) {
     if (auto const number = r.size() == 3 ? parse_integer(r[2]) : std::nullopt; number >= 0)
         return read_backup(desk, r[1], static_cast<std::uint64_t>(*number), std::move(done));
     if (2 < r.size())

@@ -4,6 +4,7 @@
 #include <boost/test/unit_test.hpp>
 #include <chrono>
 #include <deque>
+#include <functional>
 #include <initializer_list>
 #include <map>
 #include <memory>
@@ -70,7 +71,7 @@ constexpr node_calls::functions functions{
     [](void* n) {
         return quorate::log_position{{1, 1}, {of(n).applied}};
     },
-    [](void* n, quorate::log_position, node_calls::change_callback done) -> callback<> {
+    [](void* n, quorate::log_position, node_calls::change_callback done) -> std::function<void()> {
         of(n).changed = std::move(done);
         return [n] { of(n).changed = {}; };
     }};

@@ -88,11 +88,11 @@ public:
         return {address_,
                 [self] { self->close(); },
                 [self](port_files which) { return self->reload(which); },
-                [self](callback<> done) {
+                [self](std::function<void()> done) {
                     post_job(self->strand_, [self, done = std::move(done)] { self->finish(done); });
                 },
                 drainer(),
-                [self](stop_options const& o, callback<> const& stop) {
+                [self](stop_options const& o, std::function<void()> const& stop) {
                     self->stop_on_signal(o, stop);
                 },
                 options_.more_metrics,
@@ -129,10 +129,10 @@ private:
     }
 
     port_drainer drainer() {
-        return on_strand<stop_stage, callback<bool>>(*this, &admin_service::enter);
+        return on_strand<stop_stage, std::function<void(bool)>>(*this, &admin_service::enter);
     }
     /// See `port_drainer`.
-    static void enter(admin_service& s, stop_stage stage, callback<bool> const& done) {
+    static void enter(admin_service& s, stop_stage stage, std::function<void(bool)> const& done) {
         auto const port = s.port_.lock();
         if (!port) return done(true);
         auto const now = std::chrono::steady_clock::now();
@@ -142,7 +142,7 @@ private:
         done(s.drain_->is_complete(port->owes_answers(), now));
     }
     /// From any thread. The signals are caught when this returns.
-    [[gnu::cold]] void stop_on_signal(stop_options const& o, callback<> const& stop) {
+    [[gnu::cold]] void stop_on_signal(stop_options const& o, std::function<void()> const& stop) {
         auto warn = [hooks = hooks_](std::string const& line) {
             hooks->log(line, events::severity::warning);
         };
@@ -196,7 +196,7 @@ private:
             s.close_port();
         }));
     }
-    [[gnu::cold]] void finish(callback<> const& done) {
+    [[gnu::cold]] void finish(std::function<void()> const& done) {
         auto const port = port_.lock();
         if (!port) return done();
         finished_.push_back(done);
@@ -257,9 +257,9 @@ private:
     admin_options& options_ = context_.options;
     port_executor const& strand_ = context_.strand;
     std::shared_ptr<program_hooks> const& hooks_ = context_.hooks;
-    std::vector<callback<>> finished_;   ///< who waits for the last answers to be sent
-    std::optional<access_list> access_;  ///< empty if there is no access file
-    std::weak_ptr<http_port> port_;      ///< it owns this object
+    std::vector<std::function<void()>> finished_;  ///< who waits for the last answers to be sent
+    std::optional<access_list> access_;            ///< empty if there is no access file
+    std::weak_ptr<http_port> port_;                ///< it owns this object
     std::string address_;
     std::function<void()> stop_waiting_;
     std::mutex reload_guard_;

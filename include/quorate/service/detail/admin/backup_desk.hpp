@@ -10,6 +10,7 @@
 #include <cstdint>
 #include <ctime>
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -54,7 +55,7 @@ public:
     /// Returns the backup with this `resume_key` if it is still held, and otherwise takes a new
     /// one, which has every write that was acknowledged before this call. Errors: queue_full (other
     /// clients are fetching too many), and those of `backups::async_take`.
-    void open(std::string_view resume_key, callback<failure, backup_pointer> done,
+    void open(std::string_view resume_key, std::function<void(failure, backup_pointer)> done,
               group_id group = {}) {
         if (auto const held = held_.resume(resume_key, now(), group)) return done({}, held);
         takers_[group].waiting.push_back(std::move(done));
@@ -72,7 +73,8 @@ public:
     /// See held_backups.
     bool was_requested(backup_pointer const& b) const { return held_.was_requested(b); }
     /// Errors: store_*. Precondition: the backup has a chunk with this number.
-    void read(backup_pointer const& b, std::uint32_t number, callback<failure, backup_chunk> done) {
+    void read(backup_pointer const& b, std::uint32_t number,
+              std::function<void(failure, backup_chunk)> done) {
         held_.note_read(*b, number, now());
         reads_.push_back({b, number, std::move(done)});
         if (reads_.size() == 1) read_next();
@@ -90,11 +92,11 @@ private:
     struct pending_read {
         backup_pointer backup;
         std::uint32_t number;
-        callback<failure, backup_chunk> done;
+        std::function<void(failure, backup_chunk)> done;
     };
     struct takers {
-        std::vector<callback<failure, backup_pointer>> waiting;  ///< for the next backup
-        std::vector<callback<failure, backup_pointer>> taking;   ///< for the one in flight
+        std::vector<std::function<void(failure, backup_pointer)>> waiting;  ///< for the next backup
+        std::vector<std::function<void(failure, backup_pointer)>> taking;   ///< for the current one
     };
     /// The way back from other threads. It is cut before the desk or its executor is gone.
     struct inbox {

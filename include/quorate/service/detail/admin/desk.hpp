@@ -25,7 +25,7 @@ namespace quorate::inline v1::service {
 /// A callback for any thread, which calls `f(self, values...)` on `self.strand()`, unless `self` is
 /// gone by then.
 template <class... Values, class Self, class F>
-callback<Values...> on_strand(Self& self, F f) {
+std::function<void(Values...)> on_strand(Self& self, F f) {
     return [weak = self.weak_from_this(), f = std::move(f)](Values... values) {
         auto const alive = weak.lock();
         if (!alive) return;
@@ -96,7 +96,7 @@ struct route_call {
     }
     /// Asks the node, and calls `done` on the strand, with the addresses that this client can use.
     [[gnu::cold]] void ask(node_handle const& node, cluster_request const& what,
-                           callback<cluster_answer const&> done) const {
+                           std::function<void(cluster_answer const&)> done) const {
         auto answered = [is_local_client = is_local(), done = std::move(done)](strand_anchor&,
                                                                                cluster_answer& a) {
             if (a.view) hide_unreachable_addresses(*a.view, is_local_client);
@@ -148,8 +148,8 @@ inline auto log_change(route_call const& call, bool is_plan, std::string const& 
 }
 
 /// The same, with a function that also responds.
-inline callback<cluster_answer const&> begin_change(route_call const& call, bool is_plan,
-                                                    std::string const& what) {
+inline std::function<void(cluster_answer const&)> begin_change(route_call const& call, bool is_plan,
+                                                               std::string const& what) {
     return
         [log = log_change(call, is_plan, what), respond = call.respond](cluster_answer const& a) {
             log(a);

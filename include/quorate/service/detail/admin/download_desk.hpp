@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_DETAIL_ADMIN_DOWNLOAD_DESK_HPP
 #define QUORATE_SERVICE_DETAIL_ADMIN_DOWNLOAD_DESK_HPP
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <quorate/errc.hpp>
@@ -76,7 +77,7 @@ private:
     };
 
     void read(std::shared_ptr<download> const& d,
-              callback<std::optional<std::string>> const& take) {
+              std::function<void(std::optional<std::string>)> const& take) {
         auto const give = [d, take](failure const& bad, backup_chunk const& c) {
             if (bad) return take(std::nullopt);
             auto piece = d->image.first_piece(d->left, c.checksum, c.bytes);

@@ -49,7 +49,7 @@ class cluster_call : public std::enable_shared_from_this<cluster_call<Policies>>
 
 public:
     cluster_call(engine_pointer engine, admin_hints hints, program_rule<quorum> program,
-                 cluster_request request, callback<cluster_answer> done)
+                 cluster_request request, std::function<void(cluster_answer)> done)
         : engine_{std::move(engine)},
           hints_{std::move(hints)},
           program_{std::move(program)},
@@ -150,14 +150,14 @@ private:
     admin_hints hints_;
     program_rule<quorum> program_;
     cluster_request request_;
-    callback<cluster_answer> done_;
+    std::function<void(cluster_answer)> done_;
     std::optional<cluster_view> view_;
 };
 
 /// `backups::async_take` for any state machine.
 template <class Policies>
 void take_backup(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
-                 callback<error_code, open_backup> done) {
+                 std::function<void(error_code, open_backup)> done) {
     using source = typename source_of<typename Policies::snapshot_store>::type;
     auto opened = [done = std::move(done)](error_code ec, source taken) {
         if (ec) return done(ec, {});
@@ -174,9 +174,9 @@ void take_backup(boost::intrusive_ptr<driver::engine<Policies>> const& engine,
 
 /// Runs jobs on `disk`, or on `executor` if there is none.
 template <class Disk>
-std::function<void(callback<>)> blocking_runner(boost::asio::any_io_executor executor,
-                                                std::optional<Disk> disk) {
-    return [executor = std::move(executor), disk = std::move(disk)](callback<> job) {
+std::function<void(std::function<void()>)> blocking_runner(boost::asio::any_io_executor executor,
+                                                           std::optional<Disk> disk) {
+    return [executor = std::move(executor), disk = std::move(disk)](std::function<void()> job) {
         if (disk) boost::asio::post(*disk, std::move(job));
         else boost::asio::post(executor, std::move(job));
     };
@@ -201,18 +201,18 @@ node_handle make_handle(boost::intrusive_ptr<driver::engine<Policies>> const& en
     h.group = engine->group();
     h.has_unprotected_peer_port = engine->has_unprotected_port();
     h.status = [engine] { return engine->status(); };
-    h.run = [engine, hints, program](cluster_request r, callback<cluster_answer> done) {
+    h.run = [engine, hints, program](cluster_request r, std::function<void(cluster_answer)> done) {
         std::make_shared<cluster_call<Policies>>(engine, hints, program, std::move(r),
                                                  std::move(done))
             ->start();
     };
-    h.take_snapshot = [engine](callback<error_code, snapshot_report> done) {
+    h.take_snapshot = [engine](std::function<void(error_code, snapshot_report)> done) {
         ask_engine<driver::requests::snapshot>(engine, std::move(done));
     };
-    h.take_backup = [engine](callback<error_code, open_backup> done) {
+    h.take_backup = [engine](std::function<void(error_code, open_backup)> done) {
         service::take_backup<Policies>(engine, std::move(done));
     };
-    h.when_stopped = [engine](callback<> done) -> callback<> {
+    h.when_stopped = [engine](std::function<void()> done) -> std::function<void()> {
         auto ended = [done = std::move(done)](error_code ec, node_status const&) {
             if (!ec || ec == errc::not_running) done();
         };

@@ -12,7 +12,6 @@
 #include <quorate/peer_identity.hpp>
 #include <quorate/service/detail/admin/cluster_answer.hpp>
 #include <quorate/service/detail/admin/cluster_request.hpp>
-#include <quorate/service/detail/port/callback.hpp>
 #include <quorate/snapshot_store.hpp>
 #include <string>
 
@@ -30,9 +29,9 @@ struct open_backup {
 struct owner_handle {
     boost::asio::any_io_executor executor;
     /// Calls back when the node or host has stopped. The function that it returns cancels the wait.
-    std::function<callback<>(callback<>)> when_stopped;
+    std::function<std::function<void()>(std::function<void()>)> when_stopped;
     /// Runs a job on the `disk` of the options, or on `executor` if there is none.
-    std::function<void(callback<>)> run_blocking;
+    std::function<void(std::function<void()>)> run_blocking;
     /// Sets what peers learn when they connect. Errors: option_invalid.
     std::function<failure(std::string announced_addresses::*, std::string)> announce;
     /// Its transport admits peers without TLS, although the network is not trusted.
@@ -48,9 +47,9 @@ struct owner_handle {
 struct node_handle : owner_handle {
     group_id group;  ///< the node answers below /v1/groups/ID/ for it
     std::function<node_status()> status;
-    std::function<void(cluster_request, callback<cluster_answer>)> run;
-    std::function<void(callback<error_code, snapshot_report>)> take_snapshot;
-    std::function<void(callback<error_code, open_backup>)> take_backup;
+    std::function<void(cluster_request, std::function<void(cluster_answer)>)> run;
+    std::function<void(std::function<void(error_code, snapshot_report)>)> take_snapshot;
+    std::function<void(std::function<void(error_code, open_backup)>)> take_backup;
 };
 
 }  // namespace quorate::inline v1::service

@@ -6,7 +6,6 @@
 #include <cstdint>
 #include <functional>
 #include <quorate/failure.hpp>
-#include <quorate/service/detail/port/callback.hpp>
 #include <quorate/service/detail/port/drain.hpp>
 #include <quorate/service/process/options.hpp>
 #include <string>
@@ -22,10 +21,10 @@ struct opened_port {
     std::function<void()> close;                ///< takes effect on the port's strand
     std::function<failure(port_files)> reload;  ///< reads its files again; blocks
     /// Closes after the answers that are owed, and then calls its argument on the port's strand.
-    std::function<void(callback<>)> finish{};
+    std::function<void(std::function<void()>)> finish{};
     port_drainer drain{};
     /// See `server::stop_on_signal`. The callback stops the node or the host.
-    std::function<void(stop_options, callback<>)> stop_on_signal{};
+    std::function<void(stop_options, std::function<void()>)> stop_on_signal{};
     /// The port's `more_metrics`. For a `server`, they begin with those of the service.
     std::function<std::string()> metrics{};
     /// Sets the failed reloads that the status and the metrics report; empty if there is none. A

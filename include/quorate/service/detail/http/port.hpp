@@ -17,7 +17,6 @@
 #include <quorate/failure.hpp>
 #include <quorate/service/detail/http/connection.hpp>
 #include <quorate/service/detail/http/eviction.hpp>
-#include <quorate/service/detail/port/callback.hpp>
 #include <quorate/service/detail/port/listener.hpp>
 #include <quorate/service/detail/port/turns.hpp>
 #include <string>
@@ -184,7 +183,7 @@ private:
 };
 
 /// For rare jobs. Asio compiles its whole path through a strand again for each type of handler.
-[[gnu::cold]] inline void post_job(port_executor const& strand, callback<> job) {
+[[gnu::cold]] inline void post_job(port_executor const& strand, std::function<void()> job) {
     boost::asio::post(strand, std::move(job));
 }
 

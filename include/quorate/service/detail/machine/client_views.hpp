@@ -11,7 +11,6 @@
 #include <quorate/service/detail/admin/cluster_view.hpp>
 #include <quorate/service/detail/admin/readiness.hpp>
 #include <quorate/service/detail/admin/visible_addresses.hpp>
-#include <quorate/service/detail/port/callback.hpp>
 #include <quorate/service/detail/stream/messages.hpp>
 #include <string>
 #include <utility>
@@ -59,7 +58,7 @@ inline view_message client_view(host_status status, cluster_id cluster, std::str
 struct view_makers {
     view_message (*of_node)(node_status const&, std::optional<cluster_view>, bool) = client_view;
     /// For a request without a group, at a port without a default group. Calls back on any thread.
-    std::function<void(bool is_local_client, callback<view_message>)> of_port{};
+    std::function<void(bool is_local_client, std::function<void(view_message)>)> of_port{};
 };
 
 }  // namespace quorate::inline v1::service

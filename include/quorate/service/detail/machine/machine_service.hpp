@@ -8,6 +8,7 @@
 #include <boost/core/no_exceptions_support.hpp>
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <quorate/json.hpp>
@@ -278,7 +279,7 @@ private:
     }
 
     view_source views_for(bool is_local) {
-        return [this, is_local](group_id group, callback<view_message> done) {
+        return [this, is_local](group_id group, std::function<void(view_message)> done) {
             auto give = [self = shared_from_this(), done = std::move(done)](view_message view) {
                 view.has_sessions = self->machine().has_sessions;
                 post_job(self->strand_, [done, view = std::move(view)] { done(view); });

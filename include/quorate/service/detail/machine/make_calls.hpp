@@ -6,6 +6,7 @@
 #include <boost/smart_ptr/intrusive_ptr.hpp>
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <quorate/driver/detail/calls/engine.hpp>
 #include <quorate/driver/detail/calls/operation.hpp>
@@ -46,7 +47,8 @@ class engine_calls {
     static void cancel(void* e, std::uint64_t id) { of(e).cancel({id, false}); }
     static log_position seen(void* e) { return of(e).seen(); }
     static std::uint32_t level(void* e) { return of(e).level(); }
-    static callback<> await_change(void* e, log_position after, node_calls::change_callback done) {
+    static std::function<void()> await_change(void* e, log_position after,
+                                              node_calls::change_callback done) {
         pointer const at{&of(e)};
         driver::requests::changes request{after};
         request.confirm_after = confirm_after;

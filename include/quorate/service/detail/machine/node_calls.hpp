@@ -26,14 +26,14 @@ namespace quorate::inline v1::service {
 class node_calls {
 public:
     using condition_pointer = std::unique_ptr<driver::read_condition>;
-    using change_callback = callback<error_code, driver::applied_entries>;
+    using change_callback = std::function<void(error_code, driver::applied_entries)>;
     /// Each takes the node's engine; make_calls.hpp has them.
     struct functions {
         std::uint64_t (*write)(void*, writer&, driver::write_operation);
         std::uint64_t (*read)(void*, driver::read_operation, condition_pointer);
         void (*cancel)(void*, std::uint64_t);
         log_position (*seen)(void*);
-        callback<> (*await_change)(void*, log_position, change_callback);
+        std::function<void()> (*await_change)(void*, log_position, change_callback);
         std::uint32_t (*level)(void*) = nullptr;
     };
 
@@ -59,7 +59,7 @@ public:
     /// `node::async_changes` with encoded commands, but a configuration also ends the wait, since
     /// an upgrade can change answers. It fails at a node that has lost its leader, and may report
     /// that nothing has changed. The returned function cancels the wait.
-    callback<> await_change(log_position after, change_callback done) const {
+    std::function<void()> await_change(log_position after, change_callback done) const {
         return table_->await_change(engine_.get(), after, std::move(done));
     }
 
@@ -76,7 +76,7 @@ struct served_nodes {
     std::optional<group_id> default_group{};  ///< for requests that name no group
     /// Only for a host. Calls back once the host's strand has responded, with the client address
     /// that the host has announced.
-    std::function<void(callback<std::string>)> ping_host{};
+    std::function<void(std::function<void(std::string)>)> ping_host{};
 
     bool is_default(group_id group) const {
         return default_group && (!group || group == *default_group);

@@ -10,6 +10,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -114,7 +115,7 @@ private:
         std::set<std::uint64_t> watches;
         watch_schedule schedule;
         cluster_id cluster;
-        callback<> stop_awaiting;
+        std::function<void()> stop_awaiting;
         std::optional<node_queue::iterator> place;  ///< in `due_`
     };
     struct watch {

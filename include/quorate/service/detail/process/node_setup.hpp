@@ -90,9 +90,10 @@ void start_autopilot(piloting::node_link link, autopilot_options options);
 /// not depend on the state machine. Callbacks run on the node's executor.
 struct node_controls {
     /// Starts the autopilot, and bootstraps, joins or opens, as the options say.
-    std::function<void(process_options const&, callback<error_code, start_report>)> start;
-    std::function<void(callback<error_code, node_status>)> when_stopped;
-    std::function<void(callback<error_code>)> stop;
+    std::function<void(process_options const&, std::function<void(error_code, start_report)>)>
+        start;
+    std::function<void(std::function<void(error_code, node_status)>)> when_stopped;
+    std::function<void(std::function<void(error_code)>)> stop;
     std::function<std::string()> local_address;
     std::function<failure(std::string)> announce_client_address;
     std::function<bool()> is_exposed{};  ///< optional; see `node_status::exposed`
@@ -113,7 +114,8 @@ node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& 
     using quorum = quorum_of<Policies>;
     namespace requests = driver::requests;
     auto const start = [engine, choice = std::move(choice)](
-                           process_options const& o, callback<error_code, start_report> done) {
+                           process_options const& o,
+                           std::function<void(error_code, start_report)> done) {
         using enum driver::start_call;
         auto const how = o.mode == start_mode::join   ? join
                          : o.mode == start_mode::open ? open
@@ -131,10 +133,10 @@ node_controls controls_of(boost::intrusive_ptr<driver::engine<Policies>> const& 
     };
     return {
         start,
-        [engine](callback<error_code, node_status> done) {
+        [engine](std::function<void(error_code, node_status)> done) {
             ask_engine<requests::wait>(engine, std::move(done), condition{until::stopped});
         },
-        [engine](callback<error_code> done) {
+        [engine](std::function<void(error_code)> done) {
             ask_engine<requests::stop>(engine, std::move(done));
         },
         [engine] { return engine->status().address; },

@@ -38,7 +38,7 @@ struct machine_desks {
 };
 
 /// Asks for the view of a group, and calls back on the port's strand, unless it returns an error.
-using view_source = std::function<failure(group_id, callback<view_message>)>;
+using view_source = std::function<failure(group_id, std::function<void(view_message)>)>;
 
 /// Executes the requests of one stream. For the port's strand. Its connection and its requests in
 /// flight keep it alive.

@@ -9,6 +9,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <iterator>
 #include <map>
 #include <memory>
@@ -135,7 +136,7 @@ public:
             },
             [this](observers::exposition& out) { observers::put_catalog(out, catalog_.status()); },
             [this](host_status const& own, bool is_local) { return page(own, is_local); },
-            [this](group_id g, callback<bool> const& done) { find_leader(g, done); }};
+            [this](group_id g, std::function<void(bool)> const& done) { find_leader(g, done); }};
     }
 
     void run(route_call const& call) {
@@ -198,7 +199,7 @@ private:
                });
     }
     void create_at_host(group_id group, creation_request const& r, bool existed,
-                        callback<cluster_answer const&> const& done) {
+                        std::function<void(cluster_answer const&)> const& done) {
         auto const id = ++last_wait_;
         auto ended = [id, group, existed, done](catalog_service& self, cluster_answer& a) {
             self.waits_.erase(id);
@@ -238,7 +239,7 @@ private:
         });
     }
 
-    void find_leader(group_id group, callback<bool> const& done) {
+    void find_leader(group_id group, std::function<void(bool)> const& done) {
         submit(cataloging::locate_request{group, port_.host.status().id}.to_request(),
                [done](reply const& found) { done(static_cast<bool>(found.host)); });
     }
@@ -277,7 +278,7 @@ private:
     // ---- waiting
 
     /// Calls `done` on the strand, unless this object is gone by then.
-    void submit(cataloging::request r, callback<reply const&> done) {
+    void submit(cataloging::request r, std::function<void(reply const&)> done) {
         if (waits_max / (is_change(route_of(r.what)) ? 1 : 2) <= waits_.size())
             return done(
                 {{errc::queue_full, "too many requests are waiting for the catalog; try again"}});
@@ -291,7 +292,7 @@ private:
               needs_limit);
     }
     /// Calls `give_up` when the timer ends in any way. After the answer, that changes nothing.
-    void await(std::uint64_t id, callback<> give_up, bool needs_limit) {
+    void await(std::uint64_t id, std::function<void()> give_up, bool needs_limit) {
         auto& timer = waits_.try_emplace(id, strand()).first->second;
         if (is_finished_) return give_up();
         timer.expires_after(needs_limit ? port_.host.creation_wait : std::chrono::hours{1});

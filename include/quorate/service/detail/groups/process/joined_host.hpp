@@ -7,6 +7,7 @@
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <quorate/hosting/detail/thread_share.hpp>
 #include <quorate/hosting/status.hpp>
@@ -92,14 +93,14 @@ struct thread_handles {
     };
     h.find = [threads](group_id g) { return threads->of(g).find(g); };
     h.why_missing = [threads](group_id g) { return threads->of(g).why_missing(g); };
-    h.create = [threads](group_id g, creation_request r, callback<cluster_answer> done) {
+    h.create = [threads](group_id g, creation_request r, std::function<void(cluster_answer)> done) {
         mark_witnesses(r.members, threads->status());
         return threads->of(g).create(g, std::move(r), std::move(done));
     };
-    h.destroy = [threads](group_id g, callback<error_code> done) {
+    h.destroy = [threads](group_id g, std::function<void(error_code)> done) {
         threads->of(g).destroy(g, std::move(done));
     };
-    h.drop = [threads](group_id g, callback<error_code> done) {
+    h.drop = [threads](group_id g, std::function<void(error_code)> done) {
         threads->of(g).drop(g, std::move(done));
     };
     h.announce = [threads](std::string announced_addresses::*which, std::string const& address) {
@@ -107,12 +108,12 @@ struct thread_handles {
             if (auto bad = thread.announce(which, address)) return bad;
         return failure{};
     };
-    h.when_stopped = [threads](callback<> const& done) -> callback<> {
+    h.when_stopped = [threads](std::function<void()> const& done) -> std::function<void()> {
         auto const running = std::make_shared<std::atomic<std::size_t>>(threads->all.size());
         auto const count = [running, done] {
             if (--*running == 0) done();
         };
-        std::vector<callback<>> cancellers;
+        std::vector<std::function<void()>> cancellers;
         cancellers.reserve(threads->all.size());
         for (auto const& thread : threads->all) cancellers.push_back(thread.when_stopped(count));
         return [cancellers] {

@@ -9,6 +9,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <quorate/catalog_routes.hpp>
@@ -131,7 +132,9 @@ public:
             auto const count = static_cast<std::uint32_t>(engines.size());
             return find_node(*engines[hosting::thread_of(group, count)], group, found);
         }};
-        nodes.ping_host = [engines](callback<std::string> const& done) { ping(engines, done); };
+        nodes.ping_host = [engines](std::function<void(std::string)> const& done) {
+            ping(engines, done);
+        };
         auto const whole = join_threads(std::move(handles));
         return service::open_and_announce(whole, options, true, out, [&] {
             return service::open_server_port(whole, std::move(nodes), program_.machine,
@@ -174,7 +177,7 @@ private:
     }
     /// See `served_nodes::ping_host`. Every thread must respond.
     static void ping(std::vector<std::shared_ptr<engine_type>> const& engines,
-                     callback<std::string> const& done) {
+                     std::function<void(std::string)> const& done) {
         auto const count = after(engines.size(), [own = engines.front(), done](error_code) {
             done(own->board().announced_by(own->id()).client);
         });
@@ -199,7 +202,7 @@ private:
                 hosts_[i].engine->open(operation(on_open_));
         });
         whole.thread.team = &team;
-        common_events_.post = [&team](callback<> f) { team.post(0, std::move(f)); };
+        common_events_.post = [&team](std::function<void()> f) { team.post(0, std::move(f)); };
         for (std::uint32_t i = 0; i < flags_.threads; ++i) {
             whole.observer.thread = &thread_events_.emplace_back(common_events_);
             hosts_.push_back(program_.make_host(threads_.executor(i),
@@ -208,11 +211,12 @@ private:
     }
 
     /// An operation for any engine. It completes on the first thread.
-    auto operation(callback<error_code> done) {
+    auto operation(std::function<void(error_code)> done) {
         return service::host_operation(*first().engine, std::move(done));
     }
     /// Calls `done` once: at the first error, or after `count` calls of the result or its copies.
-    static callback<error_code> after(std::size_t count, callback<error_code> done) {
+    static std::function<void(error_code)> after(std::size_t count,
+                                                 std::function<void(error_code)> done) {
         return
             [left = std::make_shared<std::size_t>(count), done = std::move(done)](error_code ec) {
                 if (*left == 0) return;
@@ -220,7 +224,8 @@ private:
                 if (*left == 0) done(ec);
             };
     }
-    void start(std::string const& address, callback<error_code, start_report> const& done) {
+    void start(std::string const& address,
+               std::function<void(error_code, start_report)> const& done) {
         if (auto const bad = service::create_thread_logs(first().engine->options())) {
             auto const report = [done, bad](error_code ec) { done(ec, {.text = bad.text}); };
             return first().engine->complete_on_strand(make_error_code(bad.code), operation(report));
@@ -239,7 +244,7 @@ private:
         first().engine->open(operation(on_open_));
     }
     /// The status has no cluster, so the process exits: a host that has failed serves nothing.
-    void when_stopped(callback<error_code, node_status> const& done) {
+    void when_stopped(std::function<void(error_code, node_status)> const& done) {
         auto const on_first = after(1, [this, done](error_code ec) {
             node_status last;
             last.failure = {errc::not_running, why_unfit(false)};
@@ -248,7 +253,7 @@ private:
         for (auto const& each : hosts_)
             each.engine->wait_stopped(each.engine->next_id(), operation(on_first));
     }
-    void stop(callback<error_code> const& done) {
+    void stop(std::function<void(error_code)> const& done) {
         auto const count = [this, on_all = after(hosts_.size(), done)](error_code ec) {
             if (ec && ec != errc::not_running) process_.fail(message_of(ec));
             on_all({});
@@ -265,8 +270,8 @@ private:
     std::deque<thread_events> thread_events_;
     host_threads& threads_;
     std::optional<worker_pool> machines_;
-    std::vector<any_host<Policies>> hosts_;  ///< one for each thread
-    callback<error_code> on_open_;           ///< called for each of them
+    std::vector<any_host<Policies>> hosts_;    ///< one for each thread
+    std::function<void(error_code)> on_open_;  ///< called for each of them
 };
 
 }  // namespace quorate::inline v1::service

@@ -19,14 +19,14 @@ namespace quorate::inline v1::service {
 struct catalog_port {
     route_set routes;  ///< keeps the object of these functions alive
     /// They replace the host's handlers while `phase` is not null.
-    callback<route_call const&> create;
-    callback<route_call const&> destroy;
+    std::function<void(route_call const&)> create;
+    std::function<void(route_call const&)> destroy;
     decltype(port_context::refer) refer;
     std::function<payloads::text()> phase;  ///< null while the host works without a catalog
     std::function<void(observers::exposition&)> put_metrics;
     std::function<http_response(host_status const&, bool is_local_client)> page;
     /// Asks the other members of this host's replica whether their group has a leader.
-    std::function<void(group_id, callback<bool>)> find_leader;
+    std::function<void(group_id, std::function<void(bool)>)> find_leader;
 };
 
 /// What the catalog's routes need to know of their port.

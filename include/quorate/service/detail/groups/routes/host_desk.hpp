@@ -5,6 +5,7 @@
 
 #include <boost/asio/steady_timer.hpp>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <quorate/observers/host_metrics.hpp>
@@ -185,7 +186,7 @@ private:
         });
     }
     void end_drop(group_id group, std::optional<cluster_answer> const& decided,
-                  callback<cluster_answer const&> const& done) {
+                  std::function<void(cluster_answer const&)> const& done) {
         if (decided) return done(*decided);
         host_.drop(group, on_strand<error_code>(*this, [=](host_desk&, error_code const& ec) {
                        done(drop_answer(group, ec));

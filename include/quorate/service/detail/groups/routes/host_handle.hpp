@@ -48,10 +48,12 @@ struct host_handle : owner_handle {
     std::function<failure(group_id)> why_missing;
 
     /// `host::async_create`. The function that it returns ends the wait with an unknown outcome.
-    std::function<callback<>(group_id, creation_request, callback<cluster_answer>)> create;
+    std::function<std::function<void()>(group_id, creation_request,
+                                        std::function<void(cluster_answer)>)>
+        create;
     /// `host::async_destroy` and `host::async_drop`.
-    std::function<void(group_id, callback<error_code>)> destroy;
-    std::function<void(group_id, callback<error_code>)> drop;
+    std::function<void(group_id, std::function<void(error_code)>)> destroy;
+    std::function<void(group_id, std::function<void(error_code)>)> drop;
 
     /// Nothing if the host has no replica of the group. Precondition: `group` is not none.
     std::optional<hosting::replica_status> replica(group_id group) const {

@@ -3,6 +3,7 @@
 #ifndef QUORATE_SERVICE_DETAIL_GROUPS_ROUTES_HOST_PORT_HPP
 #define QUORATE_SERVICE_DETAIL_GROUPS_ROUTES_HOST_PORT_HPP
 
+#include <functional>
 #include <quorate/service/detail/groups/routes/host_desk.hpp>
 #include <quorate/service/detail/machine/client_views.hpp>
 #include <quorate/service/detail/machine/node_calls.hpp>
@@ -19,7 +20,7 @@ failure open_server_port(host_handle const& host, served_nodes nodes, machine_ta
     auto setup = setup_of(host);
     if (options.catalog) setup.link_descriptors = options.catalog->descriptors;
     auto of_port = [ping = nodes.ping_host, status = host.status, cluster = host.cluster](
-                       bool is_local, callback<view_message> const& give) {
+                       bool is_local, std::function<void(view_message)> const& give) {
         ping([=](std::string const& own) { give(client_view(status(), cluster, own, is_local)); });
     };
     return open_machine_port<Unused>(setup, {replica_view, std::move(of_port)}, std::move(nodes),

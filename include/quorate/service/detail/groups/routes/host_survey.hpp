@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <quorate/hosting/detail/diagnosis.hpp>
@@ -36,7 +37,7 @@ public:
     port_executor const& strand() const { return strand_; }
 
     /// Calls back with a `host::status()` that was read after this call.
-    void count(callback<host_status const&> done) {
+    void count(std::function<void(host_status const&)> done) {
         waiting_.push_back(std::move(done));
         if (counting_.empty()) begin_count();
     }
@@ -123,8 +124,8 @@ private:
     port_executor strand_;
     host_handle host_;
 
-    std::vector<callback<host_status const&>> waiting_;   ///< for the next count
-    std::vector<callback<host_status const&>> counting_;  ///< for the one in progress
+    std::vector<std::function<void(host_status const&)>> waiting_;   ///< for the next count
+    std::vector<std::function<void(host_status const&)>> counting_;  ///< for the one in progress
     host_status counted_;
 
     std::deque<pending_list> lists_;  ///< the first is in progress, and has the members below

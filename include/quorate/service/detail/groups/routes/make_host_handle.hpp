@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <quorate/driver/detail/calls/engine.hpp>
@@ -37,7 +38,7 @@ namespace quorate::inline v1::service {
 
 /// An operation for the engine, which calls `done` when it completes.
 template <class Engine>
-driver::plain_operation host_operation(Engine& engine, callback<error_code> done) {
+driver::plain_operation host_operation(Engine& engine, std::function<void(error_code)> done) {
     return driver::make_operation<error_code>(std::move(done), engine.executor());
 }
 
@@ -69,8 +70,8 @@ std::optional<node_handle> handle_of_replica(std::shared_ptr<Engine> const& engi
                     announcements::complete(announced(s.leader).client, m.address);
         return s;
     };
-    h.run = [engine, announced, group, run = std::move(h.run)](cluster_request r,
-                                                               callback<cluster_answer> done) {
+    h.run = [engine, announced, group, run = std::move(h.run)](
+                cluster_request r, std::function<void(cluster_answer)> done) {
         r.hosted_group = group;
         bool const warns = changes_placement(r.verb) && engine->board().summary().has_catalog;
         run(std::move(r), [announced, warns, done = std::move(done)](cluster_answer a) {
@@ -102,8 +103,9 @@ failure why_replica_is_missing(Engine const& engine, group_id group) {
 }
 
 template <class Engine>
-callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const& hints,
-                        group_id group, creation_request r, callback<cluster_answer> done) {
+std::function<void()> create_group(std::shared_ptr<Engine> const& engine, admin_hints const& hints,
+                                   group_id group, creation_request r,
+                                   std::function<void(cluster_answer)> done) {
     typename Engine::quorum system{};
     auto const refuse = [&](cluster_answer a) {
         boost::asio::post(engine->executor(), [done, a = std::move(a)] { done(a); });
@@ -136,7 +138,7 @@ callback<> create_group(std::shared_ptr<Engine> const& engine, admin_hints const
 
 template <class Engine>
 void destroy_group(std::shared_ptr<Engine> const& engine, group_id group,
-                   callback<error_code> done) {
+                   std::function<void(error_code)> done) {
     auto alone = service::majority_of<typename Engine::quorum>({engine->id()});
     auto op = service::host_operation(*engine, std::move(done));
     if (alone) return engine->destroy(group, std::move(*alone), std::move(op));
@@ -165,13 +167,14 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
     };
     h.find = [engine, hints](group_id g) { return service::handle_of_replica(engine, g, hints); };
     h.why_missing = [engine](group_id g) { return service::why_replica_is_missing(*engine, g); };
-    h.create = [engine, hints](group_id g, creation_request r, callback<cluster_answer> done) {
+    h.create = [engine, hints](group_id g, creation_request r,
+                               std::function<void(cluster_answer)> done) {
         return service::create_group(engine, hints, g, std::move(r), std::move(done));
     };
-    h.destroy = [engine](group_id g, callback<error_code> done) {
+    h.destroy = [engine](group_id g, std::function<void(error_code)> done) {
         service::destroy_group(engine, g, std::move(done));
     };
-    h.drop = [engine](group_id g, callback<error_code> done) {
+    h.drop = [engine](group_id g, std::function<void(error_code)> done) {
         engine->drop(g, service::host_operation(*engine, std::move(done)));
     };
     h.announce = [engine](std::string announced_addresses::*which, std::string address) {
@@ -179,7 +182,7 @@ host_handle make_host_handle(std::shared_ptr<Engine> const& engine, admin_hints 
         if (!bad) engine->announce(which, std::move(address));
         return bad;
     };
-    h.when_stopped = [engine](callback<> done) -> callback<> {
+    h.when_stopped = [engine](std::function<void()> done) -> std::function<void()> {
         auto const id = engine->next_id();
         auto ended = [done = std::move(done)](error_code ec) {
             if (ec != errc::cancelled) done();

@@ -71,7 +71,7 @@ template <class Engine, class NodeEngine>
     opened_port& out) {
     auto const finder = std::make_shared<replica_finder<Engine>>(engine, std::move(find));
     served_nodes nodes{[finder](group_id g, node_calls& found) { return finder->find(g, found); }};
-    nodes.ping_host = [engine](callback<std::string> done) {
+    nodes.ping_host = [engine](std::function<void(std::string)> done) {
         auto answered = [engine, done = std::move(done)](error_code) {
             done(engine->board().announced_by(engine->id()).client);
         };
