@@ -16,7 +16,9 @@
 #include <quorate/service/detail/admin/message_json.hpp>
 #include <quorate/service/detail/json/parser.hpp>
 #include <quorate/service/detail/json/tokens.hpp>
+#include <quorate/service/detail/json/value_reader.hpp>
 #include <quorate/service/detail/json/writer.hpp>
+#include <quorate/service/json/options.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,7 +29,6 @@ namespace quoratectl {
 
 namespace payloads = service::payloads;
 using service::json_tokens;
-using service::read_response;
 using token_kind = service::json_token::kind;
 
 /// Empty if the text is not JSON.
@@ -36,6 +37,15 @@ inline service::json_token_list parse_body(std::string_view text) {
     // A result is one level inside its answer.
     if (service::parse_json(text, tokens, SIZE_MAX, service::json_depth_max + 1)) return {};
     return tokens;
+}
+
+/// Reads a response, and skips unknown fields. Nothing if a known field has another type.
+template <class Message>
+std::optional<Message> read_response(json_tokens tokens) {
+    Message m;
+    service::json_value_reader in{tokens, quorate::json_limits{}.value_bytes_max, true};
+    if (tokens.empty() || in.read_whole(service::json_type_of<Message>, &m)) return std::nullopt;
+    return m;
 }
 
 /// The field "result" of an answer; empty if there is none.
@@ -184,7 +194,13 @@ inline std::optional<service::cluster_view> read_members(json_tokens body) {
     return view;
 }
 
-inline std::string path_of(service::cluster_verb verb) { return "/v1/" + service::verb_path(verb); }
+inline std::string path_of(service::cluster_verb verb) {
+    using service::cluster_verb;
+    if (verb == cluster_verb::transfer) return "/v1/leader";
+    std::string const name = to_string(verb);
+    if (verb == cluster_verb::members || verb == cluster_verb::autopilot) return "/v1/" + name;
+    return (pauses_or_resumes(verb) ? "/v1/autopilot/" : "/v1/members/") + name;
+}
 
 /// Empty fields are left out: a route refuses those of other routes, even if they are null.
 inline std::string body_of(payloads::request const& m) {

@@ -11,10 +11,10 @@
 #include <quorate/quorums/leased.hpp>
 #include <quorate/service/detail/flags/check_config.hpp>
 #include <quorate/service/detail/flags/serve_flags.hpp>
-#include <quorate/service/detail/process/host_facts.hpp>
 #include <quorate/service/detail/process/operator_ports.hpp>
 #include <quorate/service/detail/process/process_main.hpp>
 #include <quorate/service/detail/process/server_process.hpp>
+#include <quorate/service/detail/process/unix_time.hpp>
 #include <quorate/service/detail/process/worker_pool.hpp>
 #include <quorate/transports/tls.hpp>
 #include <quorate/with_tls.hpp>

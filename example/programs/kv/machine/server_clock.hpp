@@ -8,7 +8,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
-#include <quorate/service/detail/process/host_facts.hpp>
 #include <quorate/service/detail/text/words.hpp>
 #include <quorate/types.hpp>
 #include <random>
@@ -16,6 +15,7 @@
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "../host_facts.hpp"
 #include "../service_layer.hpp"
 #include "key_clock.hpp"
 #include "operations.hpp"

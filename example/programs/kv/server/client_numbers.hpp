@@ -9,7 +9,7 @@
 #include <quorate/error_category.hpp>
 #include <quorate/observers/detail/exposition.hpp>
 #include <quorate/observers/detail/time_histogram.hpp>
-#include <quorate/service/detail/process/host_facts.hpp>
+#include <quorate/service/detail/process/unix_time.hpp>
 #include <quorate/time.hpp>
 #include "../service_layer.hpp"
 #include "event_rate.hpp"

@@ -10,12 +10,12 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
-#include <quorate/service/detail/process/host_facts.hpp>
 #include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
+#include "../host_facts.hpp"
 #include "../protocol/resp.hpp"
 #include "../service_layer.hpp"
 #include "backend.hpp"

@@ -9,6 +9,7 @@
 #include <string>
 #include <support/sample_members.hpp>
 #include <support/sample_views.hpp>
+#include <tools/quoratectl/json.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_admin_answer_json)
 
@@ -103,7 +104,7 @@ BOOST_AUTO_TEST_CASE(the_bodies_of_other_releases_are_read) {
     auto const read = [](std::string_view body) {
         json_token_list tokens;
         BOOST_REQUIRE(!parse_json(body, tokens));
-        return read_response<quorate::service::payloads::status>(tokens)
+        return quoratectl::read_response<quorate::service::payloads::status>(tokens)
             .value_or(quorate::service::payloads::status{})
             .id;
     };

@@ -4,6 +4,7 @@
 #include <quorate/service/detail/admin/request_json.hpp>
 #include <string>
 #include <support/port_routes.hpp>
+#include <tools/quoratectl/json.hpp>
 
 BOOST_AUTO_TEST_SUITE(service_admin_request_json)
 
@@ -14,8 +15,8 @@ namespace {
 
 /// Finds the row by the path that quoratectl uses.
 route_row const& row_of(cluster_verb verb) {
-    auto const* const row =
-        quorate_test::admin_routes_of(false).match({"POST", "/v1/groups/1/" + verb_path(verb)}).row;
+    auto const path = quoratectl::path_of(verb).replace(0, 4, "/v1/groups/1/");
+    auto const* const row = quorate_test::admin_routes_of(false).match({"POST", path}).row;
     BOOST_REQUIRE(row && cluster_verb{row->verb} == verb);
     return *row;
 }

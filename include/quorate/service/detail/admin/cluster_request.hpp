@@ -66,13 +66,6 @@ inline bool keeps_roles(cluster_verb verb) {
            verb == cluster_verb::zone || pauses_or_resumes(verb);
 }
 
-/// The route of a verb, after "/v1/".
-inline std::string verb_path(cluster_verb verb) {
-    if (verb == cluster_verb::transfer) return "leader";
-    if (verb == cluster_verb::members || verb == cluster_verb::autopilot) return to_string(verb);
-    return std::string{pauses_or_resumes(verb) ? "autopilot/" : "members/"} + to_string(verb);
-}
-
 struct cluster_request {
     cluster_verb verb = cluster_verb::members;
     bool plan = false;                ///< only list the steps that the change would take

@@ -7,16 +7,15 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/service/detail/admin/payloads.hpp>
+#include <quorate/service/detail/json/tokens.hpp>
 #include <quorate/service/detail/json/type_of.hpp>
-#include <quorate/service/detail/json/value_reader.hpp>
 #include <quorate/service/detail/json/value_writer.hpp>
 #include <quorate/service/detail/json/writer.hpp>
-#include <quorate/service/json/options.hpp>
 #include <span>
 #include <string>
 #include <string_view>
 
-/// Writes and reads the structs of payloads.hpp, with the code of `to_json` and `from_json`. Pure.
+/// Writes the structs of payloads.hpp, with the code of `to_json`. Pure.
 namespace quorate::inline v1::service {
 
 using json_tokens = std::span<json_token const>;
@@ -49,15 +48,6 @@ template <class Message>
 json_writer& write_object(json_writer& out, Message const& m) {
     json_value_writer{out, json_integers::numbers, true}.write(json_type_of<Message>, &m);
     return out;
-}
-
-/// Reads a response, and skips unknown fields. Nothing if a known field has another type.
-template <class Message>
-std::optional<Message> read_response(json_tokens tokens) {
-    Message m;
-    json_value_reader in{tokens, json_limits{}.value_bytes_max, true};
-    if (tokens.empty() || in.read_whole(json_type_of<Message>, &m)) return std::nullopt;
-    return m;
 }
 
 inline payloads::text text_or_null(std::string_view text) {

@@ -14,8 +14,10 @@
 #include <quorate/service/detail/admin/routes.hpp>
 #include <quorate/service/detail/json/parser.hpp>
 #include <quorate/service/detail/json/tokens.hpp>
+#include <quorate/service/detail/json/value_reader.hpp>
 #include <quorate/service/detail/text/addresses.hpp>
 #include <quorate/service/detail/text/words.hpp>
+#include <quorate/service/json/options.hpp>
 #include <string>
 #include <string_view>
 #include <vector>

@@ -8,7 +8,7 @@
 #include <cstdint>
 #include <quorate/observer.hpp>
 #include <quorate/observers/trace.hpp>
-#include <quorate/service/detail/process/host_facts.hpp>
+#include <quorate/service/detail/process/unix_time.hpp>
 #include <stdexcept>
 #include <string>
 #include <string_view>

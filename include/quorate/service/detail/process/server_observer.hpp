@@ -11,9 +11,9 @@
 #include <quorate/observers/hints.hpp>
 #include <quorate/observers/log.hpp>
 #include <quorate/observers/metrics.hpp>
-#include <quorate/service/detail/process/host_facts.hpp>
 #include <quorate/service/detail/process/log_line.hpp>
 #include <quorate/service/detail/process/node_trace.hpp>
+#include <quorate/service/detail/process/unix_time.hpp>
 #include <quorate/service/process/options.hpp>
 #include <string>
 #include <string_view>

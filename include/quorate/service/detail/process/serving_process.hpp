@@ -12,10 +12,10 @@
 #include <quorate/service/detail/flags/related_limits.hpp>
 #include <quorate/service/detail/flags/serve_flags.hpp>
 #include <quorate/service/detail/process/client_limit.hpp>
-#include <quorate/service/detail/process/host_facts.hpp>
 #include <quorate/service/detail/process/monitor_port.hpp>
 #include <quorate/service/detail/process/node_setup.hpp>
 #include <quorate/service/detail/process/server_process.hpp>
+#include <quorate/service/detail/process/unix_time.hpp>
 #include <quorate/service/detail/process/worker_pool.hpp>
 #include <string>
 #include <type_traits>

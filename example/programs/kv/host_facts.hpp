@@ -1,9 +1,8 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_DETAIL_PROCESS_HOST_FACTS_HPP
-#define QUORATE_SERVICE_DETAIL_PROCESS_HOST_FACTS_HPP
+#ifndef QUORATE_EXAMPLE_KV_HOST_FACTS_HPP
+#define QUORATE_EXAMPLE_KV_HOST_FACTS_HPP
 
-#include <chrono>
 #include <cstdint>
 #include <ios>
 #include <sstream>
@@ -17,13 +16,7 @@
 
 /// What the operating system reports about this host and process. What comes from /proc is 0 on
 /// systems other than Linux.
-namespace quorate::inline v1::service {
-
-inline std::int64_t unix_milliseconds() {
-    using namespace std::chrono;
-    return duration_cast<milliseconds>(system_clock::now().time_since_epoch()).count();
-}
-inline std::int64_t unix_seconds() { return unix_milliseconds() / 1000; }
+namespace kv {
 
 /// The text of a small file of Linux's /proc; empty if it cannot be read. An `std::ifstream` cannot
 /// open a file as close-on-exec.
@@ -59,6 +52,6 @@ inline std::uint64_t read_status_bytes(std::string const& field) {
 inline std::uint64_t resident_bytes() { return read_status_bytes("VmRSS:"); }
 inline std::uint64_t resident_bytes_max() { return read_status_bytes("VmHWM:"); }
 
-}  // namespace quorate::inline v1::service
+}  // namespace kv
 
 #endif
