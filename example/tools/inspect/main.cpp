@@ -69,8 +69,7 @@ service::flag_table flags_of(options& o) {
     service::flag_table t;
     t.add({"--entries", "FROM[-TO]",
            "show the log entries with these indexes, at most 1000. The commands of "
-           "example/programs/kv are "
-           "decoded; those of other programs are shown as bytes",
+           "example/programs/kv are decoded; those of other programs are shown as bytes",
            read_entries});
     t.add({"--group", "N", "in the directory of a host, show this group as a node is shown",
            service::bounded_into(o.group.value, 1)});
