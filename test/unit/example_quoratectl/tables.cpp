@@ -75,4 +75,11 @@ When all servers run the new program and you will not go back, run: ctl upgrade
                    .ends_with("\nAll features of release 1.5 are enabled.\n"));
 }
 
+// (rule: text-stays-text)
+BOOST_AUTO_TEST_CASE(a_printed_result_is_still_json) {
+    std::string const sent = R"(["\u001b\u009b\u00a0\u061c\u200d\u202e\ufeff"])";
+    auto const tokens = quoratectl::parse_body(sent);
+    BOOST_TEST(quoratectl::terminal_lines(quoratectl::json_text(tokens)) == sent + "\n");
+}
+
 BOOST_AUTO_TEST_SUITE_END()
