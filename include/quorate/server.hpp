@@ -11,6 +11,7 @@
 #include <boost/system/system_error.hpp>
 #include <boost/throw_exception.hpp>
 #include <concepts>
+#include <functional>
 #include <memory>
 #include <quorate/driver/detail/calls/operation.hpp>
 #include <quorate/error_category.hpp>
@@ -162,7 +163,7 @@ private:
     failure open(node<Machine, Policies>& n, server_options options) {
         auto const& engine = driver::engine_access::of(n);
         // If the port does not open, `async_stop` still needs the context of a `threaded_node`.
-        port_.finish = [engine](service::callback<> const& done) { done(); };
+        port_.finish = [engine](std::function<void()> const& done) { done(); };
         return service::open_server(engine, service::table_of<Machine>(), std::move(options),
                                     port_);
     }

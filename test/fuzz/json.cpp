@@ -9,8 +9,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <fuzz/require.hpp>
+#include <quorate/detail/utf8.hpp>
 #include <quorate/json.hpp>
-#include <quorate/service/detail/text/escape.hpp>
 #include <string_view>
 #include <support/json_samples.hpp>
 
@@ -26,7 +26,7 @@ bool check(std::string_view text) {
     if (auto const bad = from_json(text, value)) {
         require(bad.code == errc::request_invalid, "a small text is too large");
         require(!bad.text.empty() && bad.text.size() < 2048, "a refusal is empty or long");
-        require(service::terminal_text(bad.text) == bad.text, "a refusal is not one plain line");
+        require(codecs::printable_utf8(bad.text) == bad.text, "a refusal is not one plain line");
         return false;
     }
     auto const bytes = encode_value(value);

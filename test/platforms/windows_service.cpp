@@ -14,7 +14,6 @@
 #include <quorate/service/detail/offline/restore.hpp>
 #include <quorate/service/detail/process/client_limit.hpp>
 #include <quorate/service/detail/process/first_quorum.hpp>
-#include <quorate/service/detail/process/host_facts.hpp>
 #include <quorate/service/detail/process/log_line.hpp>
 #include <quorate/service/detail/process/node_setup.hpp>
 #include <quorate/service/detail/process/node_trace.hpp>
@@ -26,6 +25,7 @@
 #include <quorate/service/detail/process/server_observer.hpp>
 #include <quorate/service/detail/process/server_process.hpp>
 #include <quorate/service/detail/process/service_manager.hpp>
+#include <quorate/service/detail/process/unix_time.hpp>
 #include <quorate/service/detail/process/worker_pool.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/options.hpp>

@@ -10,6 +10,8 @@
 
 namespace wal_test {
 
+inline constexpr bool is_windows = std::filesystem::path::preferred_separator == '\\';
+
 /// A parent for directories in which syncs cost nothing, if the system has one.
 inline std::filesystem::path memory_directory() {
     return std::filesystem::exists("/dev/shm") ? "/dev/shm"
@@ -29,7 +31,6 @@ public:
     temporary_directory& operator=(temporary_directory const&) = delete;
     ~temporary_directory() {
         // Windows takes long paths in this form only.
-        constexpr bool is_windows = std::filesystem::path::preferred_separator == '\\';
         std::error_code ignored;
         std::filesystem::remove_all((is_windows ? R"(\\?\)" : "") + path_, ignored);
     }

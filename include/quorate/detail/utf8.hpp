@@ -75,7 +75,8 @@ constexpr bool is_invisible_character(std::string_view c) {
            c == "\xD8\x9C" || c == "\xE3\x80\x80" || c == "\xEF\xBB\xBF";
 }
 
-/// Like `printable`, but keeps visible UTF-8 characters, for names that an operator must copy.
+/// Any bytes as one line for a terminal or a log (rule: text-stays-text). Unlike `printable`, it
+/// keeps visible UTF-8 characters.
 [[gnu::cold]] inline std::string printable_utf8(std::string_view text) {
     std::string out;
     while (!text.empty()) {

@@ -19,8 +19,7 @@ namespace settings_test {
 
 namespace service = quorate::service;
 using texts = std::vector<std::string>;
-
-constexpr bool is_windows = std::filesystem::path::preferred_separator == '\\';
+using wal_test::is_windows;
 
 struct sources {
     /// Returns the error, with "F" for the path. The variables get their prefix here.
