@@ -148,12 +148,18 @@ void on_peer_answered(state<Rules>& s, member_id who, start_number start, effect
         suspect_leader(s, out);
 }
 
+/// Whether this node goes before a rival whose log ends at `last`, and is at least as new.
+template <class Rules>
+bool takes_precedence(state<Rules> const& s, member_id rival, log_id last) {
+    return last == s.log.last_id() && campaigns_before(s, s.self, rival);
+}
+
 /// Whether a pre-candidate gives up for a rival whose log ends at `last`, and is at least as new.
 /// It keeps going while it may still win without the rival, because its supporters would refuse the
 /// rival. It also gives up once the rival has answered, because other voters may never answer.
 template <class Rules>
 bool yields_to(state<Rules> const& s, candidate const& c, member_id rival, log_id last) {
-    if (last == s.log.last_id() && campaigns_before(s, s.self, rival)) return false;
+    if (takes_precedence(s, rival, last)) return false;
     auto const at = s.voters.position(rival);
     if (at && c.answers[*at] != candidate::answer::none) return true;
     return !s.voters.elects([&](std::size_t i) {

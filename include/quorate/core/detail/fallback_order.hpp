@@ -56,10 +56,9 @@ public:
     /// `lease_wait` is how long a new leader may have to wait before it commits.
     fallback_order(Quorum system, instant now, core_options const& options, duration lease_wait)
         : system_{std::move(system)},
+          started_{now},
+          election_timeout_{options.election_timeout},
           ask_at_{now},
-          silent_from_{now + options.election_timeout / 2},
-          leader_proven_from_{now + options.election_timeout},
-          refused_from_{now + refusal_timeouts * options.election_timeout},
           expires_{now + order_timeouts * options.election_timeout + lease_wait},
           answer_lifetime_{static_cast<std::uint64_t>(2 * options.election_timeout /
                                                       options.heartbeat_interval)} {}
@@ -102,14 +101,16 @@ public:
         if (has_expired(now)) return time_out;
         // An ordinary leader will commit a system that an earlier attempt has stored.
         if (f.could_elect && f.could_commit) return f.is_stored ? wait : refuse_not_needed;
-        if (now < silent_from_) return wait;
+        // After this wait, a member that has not answered counts as lost.
+        if (now < started_ + election_timeout_ / 2) return wait;
         // A leader needs no election quorum. One that was heard before the order may have died.
         if (f.could_commit && f.has_leader)
-            return f.is_stored || now < leader_proven_from_ ? wait : refuse_not_needed;
+            return f.is_stored || now < started_ + election_timeout_ ? wait : refuse_not_needed;
         if (!f.could_elect) return refuse_no_election_quorum;
         if (!f.suffice) return refuse_needs_silent_member;
         if (f.would_vote) return campaign;
-        return now < refused_from_ ? wait : refuse_log_behind;
+        // Votes that are still refused after this wait are refused for this node's log.
+        return now < started_ + refusal_timeouts * election_timeout_ ? wait : refuse_log_behind;
     }
 
     void begin_campaign() { phase_ = phase::campaigning; }
@@ -144,10 +145,9 @@ private:
 
     Quorum system_;
     std::vector<answer> answers_;  ///< the newest one of each member
+    instant started_;
+    duration election_timeout_;
     instant ask_at_;
-    instant silent_from_;  ///< a member that has not answered by then counts as lost
-    instant leader_proven_from_;
-    instant refused_from_;  ///< votes that are still refused then are refused for this node's log
     instant expires_;
     std::uint64_t answer_lifetime_;  ///< in questions, so that a pause of this node ages no answer
     std::uint64_t questions_ = 0;

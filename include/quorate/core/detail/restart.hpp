@@ -43,7 +43,7 @@ bool have_all_granted(state<Rules> const& s, candidate const& c) {
 /// nodes, one gives up before the other can pass, so they never split the vote.
 template <class Rules>
 void yield_restart_vote(state<Rules>& s, member_id rival, log_id last, effects& out) {
-    if (last == s.log.last_id() && campaigns_before(s, s.self, rival)) return;
+    if (takes_precedence(s, rival, last)) return;
     s.restart_vote_at.reset();
     if (auto const* const c = std::get_if<candidate>(&s.office); c && c->is_restart)
         become_follower(s, {}, out);

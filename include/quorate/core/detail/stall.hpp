@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <optional>
 #include <quorate/core/detail/state.hpp>
 #include <quorate/core/detail/transfer.hpp>
 #include <quorate/types.hpp>
@@ -67,14 +66,13 @@ void maybe_offer(state<Rules>& s, leader& l, effects& out) {
     auto const rank = [&](std::size_t at) {
         return std::pair{l.peers[at].replay.is_ready(), s.priority(at)};
     };
-    std::optional<std::size_t> best;
-    for (std::size_t at = 0; at < l.peers.size(); ++at) {
+    auto const can_take_over = [&](std::size_t at) {
         auto const& p = l.peers[at];
         bool const gets_on =
             declines || (disk && s.disk->last < p.match) || (stalled.machine && done <= p.applied);
-        if (s.is_self(at) || !gets_on || !is_fit_to_lead(s, l, at)) continue;
-        if (!best || rank(*best) < rank(at)) best = at;
-    }
+        return gets_on && is_fit_to_lead(s, l, at);
+    };
+    auto const best = best_peer(s, l, can_take_over, rank);
     if (!best) return;
     if (backs_off) begin_backoff(s, s.self);
     hand_over_to(s, l, *best, true, out);
@@ -86,12 +84,11 @@ void maybe_offer(state<Rules>& s, leader& l, effects& out) {
 template <class Rules>
 void hand_over_if_replaying(state<Rules>& s, leader& l, effects& out) {
     if (l.blank <= s.applied || s.transfer || s.is_falling_back()) return;
-    std::optional<std::size_t> best;
-    for (std::size_t at = 0; at < l.peers.size(); ++at) {
-        if (s.is_self(at) || l.peers[at].applied < l.blank || !is_ready_to_lead(s, l, at)) continue;
-        if (has_backoff(s, s.voters.members()[at])) continue;
-        if (!best || s.priority(*best) < s.priority(at)) best = at;
-    }
+    auto const has_replayed = [&](std::size_t at) {
+        return l.blank <= l.peers[at].applied && is_ready_to_lead(s, l, at) &&
+               !has_backoff(s, s.voters.members()[at]);
+    };
+    auto const best = best_peer(s, l, has_replayed, [&](std::size_t at) { return s.priority(at); });
     if (!best) return;
     l.replays_until =
         std::min(l.replays_until, s.now + stall_timeouts * s.options.election_timeout);

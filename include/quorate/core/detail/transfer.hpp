@@ -73,6 +73,17 @@ bool is_ready_to_lead(state<Rules> const& s, leader const& l, std::size_t at) {
     return is_fit_to_lead(s, l, at) && l.peers[at].replay.is_ready();
 }
 
+/// The position of the other member with the highest `rank(at)`, among those for which
+/// `is_eligible(at)` holds. The first position wins a tie.
+template <class Rules, class IsEligible, class Rank>
+std::optional<std::size_t> best_peer(state<Rules> const& s, leader const& l, IsEligible is_eligible,
+                                     Rank rank) {
+    std::optional<std::size_t> best;
+    for (std::size_t at = 0; at < l.peers.size(); ++at)
+        if (!s.is_self(at) && is_eligible(at) && (!best || rank(*best) < rank(at))) best = at;
+    return best;
+}
+
 /// The best voter to hand over to: one that is fit, does not replay its log and has no slow disk,
 /// if there is such a voter; of these one that answers and holds what is committed; of these one
 /// that does not decline (rule: stalled-leader-offers-office); of these one without a slow disk; of
@@ -174,13 +185,13 @@ void maybe_prefer(state<Rules>& s, leader& l, effects& out) {
     if (s.is_falling_back()) return;
     auto const own = s.voters.position(s.self);
     if (!own || !s.voters.is_voter(*own)) return;  // go_on_with_change hands over for it
-    auto preferred = *own;
-    for (std::size_t at = 0; at < l.peers.size(); ++at) {
-        if (may_be_preferred(s, l, at) && s.priority(preferred) < s.priority(at)) preferred = at;
-    }
-    if (preferred == *own) return;
-    begin_backoff(s, s.voters.members()[preferred]);
-    hand_over_to(s, l, preferred, true, out);
+    auto const is_preferred = [&](std::size_t at) {
+        return may_be_preferred(s, l, at) && s.priority(*own) < s.priority(at);
+    };
+    auto const best = best_peer(s, l, is_preferred, [&](std::size_t at) { return s.priority(at); });
+    if (!best) return;
+    begin_backoff(s, s.voters.members()[*best]);
+    hand_over_to(s, l, *best, true, out);
 }
 
 template <class Rules>
