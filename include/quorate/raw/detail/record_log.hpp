@@ -12,6 +12,7 @@
 #include <quorate/core/detail/effects.hpp>
 #include <quorate/core/detail/entry_batch.hpp>
 #include <quorate/detail/match.hpp>
+#include <quorate/detail/release.hpp>
 #include <quorate/detail/ring.hpp>
 #include <quorate/log_stores/detail/memory_tail.hpp>
 #include <quorate/raw/detail/entry_pool.hpp>
@@ -144,7 +145,7 @@ public:
         }
         pool_ = {};
         records_.shrink();
-        if (pending_.empty()) pending_ = {};
+        core::release_if_empty(pending_);
     }
 
 private:

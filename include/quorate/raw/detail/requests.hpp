@@ -8,6 +8,7 @@
 #include <optional>
 #include <quorate/core/detail/effects.hpp>
 #include <quorate/core/detail/log_view.hpp>
+#include <quorate/detail/release.hpp>
 #include <quorate/detail/ring.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/types.hpp>
@@ -116,11 +117,7 @@ public:
     completion take_ended() { return ended_.take_front(); }
 
     /// Frees the memory of the empty queues.
-    [[gnu::cold]] void shrink() {
-        for (auto* const queue : {&writes_, &asked_, &confirmed_})
-            if (queue->empty()) *queue = {};
-        if (ended_.empty()) ended_ = {};
-    }
+    [[gnu::cold]] void shrink() { core::release_if_empty(writes_, asked_, confirmed_, ended_); }
 
 private:
     struct request {
