@@ -4,16 +4,15 @@
 #define QUORATE_DRIVER_DETAIL_DISK_STORE_LANE_HPP
 
 #include <algorithm>
-#include <boost/config.hpp>
 #include <cassert>
 #include <chrono>
 #include <cstdint>
-#include <exception>
 #include <optional>
 #include <quorate/core/detail/effects.hpp>
 #include <quorate/core/detail/entry_batch.hpp>
 #include <quorate/detail/concat.hpp>
 #include <quorate/detail/on_demand.hpp>
+#include <quorate/driver/detail/calls/without_exception.hpp>
 #include <quorate/driver/detail/disk/read_queue.hpp>
 #include <quorate/driver/detail/disk/store_checks.hpp>
 #include <quorate/driver/detail/machine/turn_size.hpp>
@@ -49,23 +48,6 @@ struct disk_answer {
     read_job read;       ///< of a read: what was asked for
     entry_runs runs;     ///< of a read
 };
-
-/// Runs a blocking call of a store. An exception becomes a failure, which does not end the process.
-template <class Call>
-failure guarded([[maybe_unused]] char const* store, Call call) {
-#ifdef BOOST_NO_EXCEPTIONS
-    return call();
-#else
-    try {
-        return call();
-    } catch (std::exception const& e) {
-        return {errc::store_io, codecs::concat({store, " threw: ", e.what()})};
-    } catch (...) {
-        return {errc::store_io,
-                std::string{store} + " threw an exception that is not a std::exception"};
-    }
-#endif
-}
 
 /// Makes durable what was handed to a store that no node uses, and closes it.
 template <class Store>
