@@ -185,6 +185,13 @@ struct configuration {
     }
 };
 
+/// The members that stay if a change in the log ends now. A joint step is finished, and an earlier
+/// one is given up, because its new voters may be lost.
+template <class Quorum>
+electorate<Quorum> const& settled_half(configuration<Quorum> const& c) {
+    return c.joint ? *c.target : c.current;
+}
+
 /// Writes `no_address`, a zero byte and the digest as one text.
 inline void encode_raw_address(writer& out, std::uint64_t rule_digest) {
     out.u32(10);
@@ -368,11 +375,11 @@ inline std::pair<std::string, std::string> name_rules(bytes_view bytes) {
 /// type is not `Quorum`.
 template <class Quorum>
 std::optional<Quorum> quorum_system_in(bytes_view bytes) {
-    auto c = decode_configuration<Quorum>(bytes, name_rules(bytes).first);
+    auto const c = decode_configuration<Quorum>(bytes, name_rules(bytes).first);
     if (!c) return std::nullopt;
-    auto& e = c->joint && c->target ? *c->target : c->current;
-    if (!id_list::make(e.quorum.members())) return std::nullopt;
-    return std::move(e.quorum);
+    auto const& system = membership::settled_half(*c).quorum;
+    if (!id_list::make(system.members())) return std::nullopt;
+    return system;
 }
 
 /// The number for the next new member, by a configuration entry of whatever quorum system and term

@@ -11,13 +11,6 @@
 /// The membership to which a fallback leads, for the core and for a dry run. Pure.
 namespace quorate::inline v1::membership {
 
-/// The members that stay once a change in the log has ended. A fallback finishes a joint step, and
-/// gives up an earlier one, whose new voters may be lost too.
-template <class Quorum>
-electorate<Quorum> const& settled_half(configuration<Quorum> const& c) {
-    return c.joint ? *c.target : c.current;
-}
-
 /// The same members with another system. Those that it lacks become learners.
 template <class Quorum>
 [[gnu::cold]] electorate<Quorum> with_system(electorate<Quorum> const& now, Quorum const& system) {
