@@ -76,11 +76,7 @@ public:
     /// Precondition: the node runs.
     void change(requests::change<quorum>& r, instant now, instant give_up) {
         assert(pump_.raft());
-        if (op_)
-            return refuse(r.op, errc::change_in_progress,
-                          "another membership change is in progress; wait for it to finish");
-        op_ = std::move(r.op);
-        id_ = r.id;
+        if (!accept(r.op, r.id)) return;
         is_repair_ = r.is_repair;
         give_up_ = give_up;
         if (!r.call) return begin(std::move(r.wanted), r.zone_of, now);
@@ -90,11 +86,7 @@ public:
 
     /// Gives the core a fallback order. Call it only while the node runs.
     [[gnu::cold]] void fall_back(quorum const& system, change_operation op, std::uint64_t id) {
-        if (op_)
-            return refuse(op, errc::change_in_progress,
-                          "another membership change is in progress; wait for it to finish");
-        op_ = std::move(op);
-        id_ = id;
+        if (!accept(op, id)) return;
         falls_back_ = true;
         auto bad = pump_.step([&](auto& core, auto& effects) {
             return core.fall_back(system, pump_.now(), effects);
@@ -104,10 +96,7 @@ public:
     [[gnu::cold]] void on_fallback_ended(failure result) {
         if (!falls_back_) return;  // its caller has stopped waiting
         if (result) return end(result.code, std::move(result.text));
-        auto const& raft = *pump_.raft();
-        end(errc::ok,
-            codecs::concat({"the members are ", membership::to_text(*raft.configuration())}),
-            raft.configured_at());
+        end(errc::ok, members_text(), pump_.raft()->configured_at());
     }
 
     void on_answer(node_id id, peer_identity const& peer, failure const& why, instant now) {
@@ -130,15 +119,13 @@ public:
     /// change is asked for, which otherwise would end with the earlier one.
     void on_ended(core::change_end const& e) {
         if (!is_under_way() || falls_back_) return;
-        auto const& raft = *pump_.raft();
-        auto text =
-            codecs::concat({"the members are ", membership::to_text(*raft.configuration())});
+        auto text = members_text();
         if (e.why == errc::outcome_unknown)
             text = "this node is no longer the leader; the next leader may finish the change";
         if (e.why == errc::catch_up_failed)
             text = codecs::concat({"node ", e.who.id.value, " did not catch up in time; ", text});
         if (e.why == errc::ok && edit_ && !edit_->note.empty()) text += "; " + edit_->note;
-        end(e.why, std::move(text), raft.configured_at());
+        end(e.why, std::move(text), pump_.raft()->configured_at());
     }
     /// Completes the call that waits, if there is one.
     void end(errc why, std::string text, log_index at = {}, errc refusal = errc::ok) {
@@ -242,6 +229,21 @@ private:
     };
     static constexpr duration retry_pause = std::chrono::milliseconds{20};
 
+    /// Makes this the call that waits. Refuses it, and returns false, if another call waits.
+    bool accept(change_operation& op, std::uint64_t id) {
+        if (op_) {
+            refuse(op, errc::change_in_progress,
+                   "another membership change is in progress; wait for it to finish");
+            return false;
+        }
+        op_ = std::move(op);
+        id_ = id;
+        return true;
+    }
+    [[gnu::cold]] std::string members_text() const {
+        auto const& newest = *pump_.raft()->configuration();
+        return codecs::concat({"the members are ", membership::to_text(newest)});
+    }
     /// See `requests::change` for `zone_of`.
     void begin(wanted_membership<quorum> w, node_id zone_of, instant now) {
         wanted_.get_or_make() = std::move(w);
