@@ -20,6 +20,7 @@
 #include <quorate/driver/detail/hosted/hosting_traits.hpp>
 #include <quorate/driver/detail/machine/machine_lane.hpp>
 #include <quorate/driver/detail/members/pending_text.hpp>
+#include <quorate/driver/detail/members/program_level.hpp>
 #include <quorate/driver/detail/members/rule_keeper.hpp>
 #include <quorate/driver/detail/own_store/first_snapshot.hpp>
 #include <quorate/driver/detail/peers/driver_messages.hpp>
@@ -44,7 +45,6 @@
 #include <quorate/driver/detail/waiters/told_error.hpp>
 #include <quorate/driver/detail/waiters/waiters.hpp>
 #include <quorate/membership/configuration.hpp>
-#include <quorate/membership/detail/rule_check.hpp>
 #include <quorate/node/detail/program_version.hpp>
 #include <quorate/node/options.hpp>
 #include <quorate/node/status.hpp>
@@ -183,8 +183,7 @@ public:
             pilot_->take_list(*pilot_, plan);
             has_list_ = true;
         }
-        identity_.begin(r.call, std::move(plan),
-                        machine_.traits().level_known() | membership::rule_level<quorum>);
+        identity_.begin(r.call, std::move(plan), program_level<quorum>(machine_.traits()));
         show_program();
         if (!is_hosted<Policies>) says_.board().show_cluster_name(options_.cluster_name);
         advance(event::start);
@@ -488,9 +487,8 @@ private:
     }
     void show_program() {
         auto const zones = identity_.wants_zones() ? levels::with_zones : 0U;
-        says_.board().show_program(identity_.program_version(), machine_.traits().level_known() |
-                                                                    zones |
-                                                                    membership::rule_level<quorum>);
+        says_.board().show_program(identity_.program_version(),
+                                   program_level<quorum>(machine_.traits()) | zones);
     }
     void publish_announcement() {
         show_program();

@@ -14,6 +14,7 @@
 #include <quorate/detail/concat.hpp>
 #include <quorate/detail/on_demand.hpp>
 #include <quorate/driver/detail/machine/machine_traits.hpp>
+#include <quorate/driver/detail/members/program_level.hpp>
 #include <quorate/driver/detail/peers/network.hpp>
 #include <quorate/driver/detail/recovery/lone_survivor.hpp>
 #include <quorate/driver/detail/start/bootstrapping.hpp>
@@ -173,7 +174,7 @@ public:
     local_identity introduce(Raft const* raft, machine_traits const& machine) const {
         auto const* c = raft ? raft->configuration() : nullptr;
         auto commands = machine.commands;
-        commands.level = machine.level_known() | membership::rule_level<quorum>;
+        commands.level = program_level<quorum>(machine);
         // A witness reads configurations, but its own quorum type may be any.
         if (is_witness(self_.store)) commands.level |= levels::with_rule_digests;
         auto const* const names = machine.outlines ? &codecs::names_of(*machine.outlines) : nullptr;

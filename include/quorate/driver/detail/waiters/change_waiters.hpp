@@ -16,6 +16,7 @@
 #include <quorate/driver/detail/calls/requests.hpp>
 #include <quorate/driver/detail/machine/machine_traits.hpp>
 #include <quorate/driver/detail/members/founding_list.hpp>
+#include <quorate/driver/detail/members/program_level.hpp>
 #include <quorate/driver/detail/members/rule_keeper.hpp>
 #include <quorate/driver/detail/waiters/open_questions.hpp>
 #include <quorate/driver/detail/waiters/told_error.hpp>
@@ -369,9 +370,7 @@ private:
                                         "leadership first"})};
         return {};
     }
-    std::uint32_t own_level() const {
-        return machine_.level_known() | membership::rule_level<quorum>;
-    }
+    std::uint32_t own_level() const { return program_level<quorum>(machine_); }
     /// Whether this witness can read a configuration with the digest of its rule.
     bool reads_rule_digests(member_id witness) const {
         auto const level = questions_.level_of(witness.id);
