@@ -33,13 +33,22 @@ std::uint64_t storage_check_rate(Options const& options) {
     return std::max<std::uint64_t>(rate, 1);
 }
 
+/// How long a background check of so many bytes must take. `rate` is in bytes per second.
+/// Precondition: `rate` is positive.
+inline duration time_to_check(std::uint64_t bytes, std::uint64_t rate) {
+    assert(rate != 0);
+    constexpr double seconds_max = 1e8;  // far from an overflow
+    return std::chrono::duration_cast<duration>(std::chrono::duration<double>{
+        std::min(static_cast<double>(bytes) / static_cast<double>(rate), seconds_max)});
+}
+
 /// Paces the calls of a `self_checking_machine`. Only `run` is called outside the node's strand.
 /// A rate is in bytes per second, and must be positive.
 class storage_check {
 public:
     /// `random` spreads the first calls of replicas that start together.
     storage_check(instant now, std::uint64_t rate, std::uint64_t random)
-        : due_at_{now + time_for(random % first_bytes_max, rate)} {}
+        : due_at_{now + time_to_check(random % first_bytes_max, rate)} {}
 
     instant due_at() const { return due_at_; }
     /// Blocks.
@@ -50,7 +59,8 @@ public:
     }
     /// Schedules the next call, and returns a notice if the last one threw.
     std::string end(instant now, std::uint64_t rate) {
-        due_at_ = now + (bytes_ == 0 ? pause : time_for(std::max(bytes_, call_bytes_min), rate));
+        due_at_ =
+            now + (bytes_ == 0 ? pause : time_to_check(std::max(bytes_, call_bytes_min), rate));
         auto const error = std::exchange(failed_, {});
         return error ? error.text + "; retrying in an hour" : std::string{};
     }
@@ -60,13 +70,6 @@ private:
     static constexpr duration pause = std::chrono::hours{1};
     static constexpr std::uint64_t call_bytes_min = 64U << 10U;
     static constexpr std::uint64_t first_bytes_max = 16U << 20U;
-
-    static duration time_for(std::uint64_t bytes, std::uint64_t rate) {
-        assert(rate != 0);
-        constexpr double seconds_max = 1e8;  // far from an overflow
-        return std::chrono::duration_cast<duration>(std::chrono::duration<double>{
-            std::min(static_cast<double>(bytes) / static_cast<double>(rate), seconds_max)});
-    }
 
     instant due_at_;
     // These belong to `run` until `end`.

@@ -9,6 +9,7 @@
 #include <quorate/detail/on_demand.hpp>
 #include <quorate/driver/detail/disk/store_lane.hpp>
 #include <quorate/driver/detail/hosted/hosting_traits.hpp>
+#include <quorate/driver/detail/own_store/storage_check.hpp>
 #include <quorate/driver/detail/snapshots/snapshot_lender.hpp>
 #include <quorate/driver/detail/snapshots/snapshot_shelf.hpp>
 #include <quorate/errc.hpp>
@@ -61,9 +62,7 @@ public:
     /// A failure says which snapshot cannot be read.
     std::pair<snapshot_id, failure> end(instant now) {
         is_busy_ = false;
-        auto const bytes = static_cast<double>(bad_ ? piece_bytes : bytes_);
-        due_at_ = now + std::chrono::duration_cast<duration>(
-                            std::chrono::duration<double>{bytes / static_cast<double>(rate_)});
+        due_at_ = now + time_to_check(bad_ ? piece_bytes : bytes_, rate_);
         return {what_, std::exchange(bad_, {})};
     }
 
