@@ -33,6 +33,9 @@
 /// CPU where there are some, and a table elsewhere. Both give the same number.
 namespace quorate::inline v1::codecs {
 
+/// The polynomial of CRC-32C, with its bits reversed.
+inline constexpr std::uint32_t crc_polynomial = 0x82F63B78U;
+
 /// The table-driven form, valid on every machine. It takes and gives the inverted checksum, as
 /// `crc32c` needs.
 inline std::uint32_t crc32c_portable(std::uint32_t crc, bytes_view data) {
@@ -40,7 +43,7 @@ inline std::uint32_t crc32c_portable(std::uint32_t crc, bytes_view data) {
         std::array<std::uint32_t, 256> t{};
         for (std::uint32_t i = 0; i < 256; ++i) {
             std::uint32_t c = i;
-            for (int bit = 0; bit < 8; ++bit) c = (c & 1U) ? (c >> 1U) ^ 0x82F63B78U : c >> 1U;
+            for (int bit = 0; bit < 8; ++bit) c = (c & 1U) ? (c >> 1U) ^ crc_polynomial : c >> 1U;
             t[i] = c;
         }
         return t;
@@ -61,7 +64,7 @@ inline constexpr auto crc_factors = [] {
     for (std::size_t words = 2; words < f.size(); ++words) {
         f[words] = f[words - 1];
         for (int bit = 0; bit < 64; ++bit)
-            f[words] = (f[words] & 1U) ? (f[words] >> 1U) ^ 0x82F63B78U : f[words] >> 1U;
+            f[words] = (f[words] & 1U) ? (f[words] >> 1U) ^ crc_polynomial : f[words] >> 1U;
     }
     return f;
 }();

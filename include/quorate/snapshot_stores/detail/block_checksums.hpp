@@ -22,7 +22,7 @@ constexpr std::uint32_t crc_product(std::uint32_t a, std::uint32_t b) {
     std::uint32_t product = 0;
     for (; a != 0; a <<= 1U) {
         if ((a >> 31U) != 0) product ^= b;
-        b = (b & 1U) != 0 ? (b >> 1U) ^ 0x82F63B78U : b >> 1U;
+        b = (b & 1U) != 0 ? (b >> 1U) ^ codecs::crc_polynomial : b >> 1U;
     }
     return product;
 }
