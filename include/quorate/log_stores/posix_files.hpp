@@ -233,13 +233,13 @@ private:
             if (each.writer == writer) return &each;
         return nullptr;
     }
-    /// Other file systems, FUSE for one, may complete a direct write without syncing it.
-    static bool syncs_direct_writes(int descriptor) { return posix::is_on_local_disk(descriptor); }
     /// Opens this writer's descriptor, if the system proves that writes to it are durable
     /// (rule: durability-is-proven). O_DSYNC cannot be added to a descriptor that is open.
     bool open_direct(file& f) {
         auto* const unused = opening_of(f, nullptr);
-        if (!unused || !syncs_direct_writes(f.descriptor()) || !queue_.open(lock_)) return false;
+        // Other file systems, FUSE for one, may complete a direct write without syncing it.
+        if (!unused || !posix::is_on_local_disk(f.descriptor()) || !queue_.open(lock_))
+            return false;
         file direct;
         struct ::stat first {};
         struct ::stat second {};

@@ -9,6 +9,7 @@
 #include <quorate/entry.hpp>
 #include <quorate/log_stores/database.hpp>
 #include <quorate/log_stores/detail/database_rows.hpp>
+#include <quorate/log_stores/detail/memory_tail.hpp>
 #include <quorate/types.hpp>
 #include <string_view>
 #include <vector>
@@ -26,9 +27,7 @@ struct database_change {
 
     void truncate_runs_after(log_index i) {
         while (!runs.empty() && runs.back().first > i) runs.pop_back();
-        if (runs.empty() || runs.back().last() <= i) return;
-        runs.back() =
-            sub_run(runs.back(), 0, static_cast<std::uint32_t>(i - runs.back().first + 1));
+        if (!runs.empty() && runs.back().last() > i) runs.back() = run_up_to(runs.back(), i);
     }
     std::uint64_t entry_count() const { return runs.empty() ? 0 : last - runs.front().first + 1; }
     void clear() {

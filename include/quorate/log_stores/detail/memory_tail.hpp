@@ -13,6 +13,11 @@
 
 namespace quorate::inline v1::log_stores {
 
+/// The entries of `run` up to and including `last`, which must be one of them.
+inline entry_run run_up_to(entry_run const& run, log_index last) {
+    return sub_run(run, 0, static_cast<std::uint32_t>(last - run.first + 1));
+}
+
 /// The newest runs of a log, in memory: a consecutive range of indices. A bound in bytes drops the
 /// oldest, but never what is not durable yet: nobody could read it anywhere else. Used on the
 /// strand only.
@@ -43,8 +48,7 @@ public:
         stop_ = {};
         while (!empty() && runs_.back().first > i) drop_back();
         if (!empty() && runs_.back().last() > i) {
-            auto const kept =
-                sub_run(runs_.back(), 0, static_cast<std::uint32_t>(i - runs_.back().first + 1));
+            auto const kept = run_up_to(runs_.back(), i);
             drop_back();
             bytes_ += kept.bytes.size();
             runs_.push_back(kept);
