@@ -25,7 +25,6 @@
 #include <stdexcept>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 
 namespace quorate::inline v1::quorums {
@@ -126,9 +125,7 @@ public:
     static std::optional<any_of> decode(reader& in)
         requires(encodable_quorum<Parts> && ...)
     {
-        auto read = all::decode(in);
-        if (!read) return std::nullopt;
-        return std::apply([](auto&... part) { return make(std::move(part)...); }, *read);
+        return all::template decode<any_of>(in);
     }
 
 private:

@@ -22,7 +22,6 @@
 #include <span>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 
 namespace quorate::inline v1::quorums {
@@ -115,9 +114,7 @@ public:
     static std::optional<joint> decode(reader& in)
         requires(encodable_quorum<Parts> && ...)
     {
-        auto read = all::decode(in);
-        if (!read) return std::nullopt;
-        return std::apply([](auto&... part) { return make(std::move(part)...); }, *read);
+        return all::template decode<joint>(in);
     }
 
 private:

@@ -109,16 +109,17 @@ public:
         out.u32(static_cast<std::uint32_t>(count));
         each([&](auto const& part) { encode_quorum(out, part); });
     }
-    /// Total: nothing unless the bytes are a lawful value of each part, with at most 32 members in
-    /// all.
-    static std::optional<std::tuple<Parts...>> decode(reader& in) {
+    /// Reads the parts, and returns `Whole::make` of them. Total: nothing unless the bytes are a
+    /// lawful value of each part, and `make` accepts them.
+    template <class Whole>
+    static std::optional<Whole> decode(reader& in) {
         if (in.u32() != count) return std::nullopt;
         // Braces, since they read the parts in this order; arguments in parentheses have no order.
         std::tuple<std::optional<Parts>...> read{decode_quorum<Parts>(in)...};
         return std::apply(
-            [](auto&... part) -> std::optional<std::tuple<Parts...>> {
-                if (!(part.has_value() && ...) || !fit(*part...)) return std::nullopt;
-                return std::tuple<Parts...>{std::move(*part)...};
+            [](auto&... part) -> std::optional<Whole> {
+                if (!(part.has_value() && ...)) return std::nullopt;
+                return Whole::make(std::move(*part)...);
             },
             read);
     }
