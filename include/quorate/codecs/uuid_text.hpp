@@ -3,7 +3,7 @@
 #ifndef QUORATE_CODECS_UUID_TEXT_HPP
 #define QUORATE_CODECS_UUID_TEXT_HPP
 
-#include <cstdint>
+#include <quorate/detail/hex_digits.hpp>
 #include <quorate/types.hpp>
 #include <string>
 
@@ -13,11 +13,7 @@ namespace quorate::inline v1 {
 template <class Tag>
 std::string to_text(strong_uuid<Tag> const& v) {
     if (!v) return "none";
-    std::string out;
-    for (std::uint64_t half : {v.high, v.low})
-        for (int shift = 60; shift >= 0; shift -= 4)
-            out += "0123456789abcdef"[(half >> shift) & 15U];
-    return out;
+    return codecs::hex_digits(v.high, 16).append(codecs::hex_digits(v.low, 16));
 }
 
 }  // namespace quorate::inline v1

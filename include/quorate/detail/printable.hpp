@@ -3,6 +3,7 @@
 #ifndef QUORATE_DETAIL_PRINTABLE_HPP
 #define QUORATE_DETAIL_PRINTABLE_HPP
 
+#include <quorate/detail/hex_digits.hpp>
 #include <string>
 #include <string_view>
 
@@ -12,12 +13,10 @@ namespace quorate::inline v1::codecs {
 /// in "\x1b". Otherwise the peer could move the reader's cursor, or forge lines of the log
 /// (rule: strangers-cost-little).
 inline std::string printable(std::string_view text) {
-    static constexpr char digits[] = "0123456789abcdef";
     std::string out;
     for (char const c : text) {
-        auto const byte = static_cast<unsigned char>(c);
         if (' ' <= c && c <= '~') out += c;
-        else out.append({'\\', 'x', digits[byte >> 4U], digits[byte & 15U]});
+        else out.append("\\x").append(hex_digits(static_cast<unsigned char>(c), 2));
     }
     return out;
 }

@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <quorate/detail/hex_digits.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/ground.hpp>
 #include <quorate/types.hpp>
@@ -53,10 +54,7 @@ private:
         bool const twin = (place != 0 && nodes.nodes()[place - 1].id == node.id) ||
                           (place + 1 < nodes.size() && nodes.nodes()[place + 1].id == node.id);
         out += (out.size() == 1 ? "" : ", ") + std::to_string(node.id.value);
-        if (!twin) continue;
-        out += '@';
-        for (int shift = 60; shift >= 32; shift -= 4)
-            out += "0123456789abcdef"[node.store.high >> shift & 15U];
+        if (twin) out.append("@").append(codecs::hex_digits(node.store.high >> 32U, 8));
     }
     return out + "}";
 }

@@ -12,6 +12,7 @@
 #include <cstring>
 #include <optional>
 #include <quorate/detail/concat.hpp>
+#include <quorate/detail/hex_digits.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/log_stores/detail/record_format.hpp>
 #include <quorate/log_stores/files.hpp>
@@ -39,13 +40,8 @@ inline constexpr std::string_view aside_suffix = ".damaged";  // see store_direc
 inline constexpr std::string_view spare_name = "next.spare";  // see spare_segment.hpp
 
 inline std::string to_file_name(segment_name const& n) {
-    auto const hex = [](std::uint64_t v) {
-        std::array<char, 16> digits{};
-        auto const end = std::to_chars(digits.data(), digits.data() + digits.size(), v, 16).ptr;
-        auto const count = static_cast<std::size_t>(end - digits.data());
-        return std::string(16 - count, '0') + std::string(digits.data(), count);
-    };
-    return codecs::concat({hex(n.sequence), "-", hex(n.base.value), segment_suffix});
+    return codecs::concat({codecs::hex_digits(n.sequence, 16), "-",
+                           codecs::hex_digits(n.base.value, 16), segment_suffix});
 }
 
 /// Nothing unless to_file_name() would give exactly this name.

@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <quorate/detail/hex_digits.hpp>
 #include <quorate/detail/utf8.hpp>
 #include <quorate/time.hpp>
 #include <string>
@@ -23,7 +24,6 @@ using codecs::utf8_size;
 /// Appends any bytes as a JSON string with its quotes. C0 and C1 controls are escaped, and bytes
 /// that are not UTF-8 become U+FFFD (rule: text-stays-text).
 inline void append_json_string(std::string& out, std::string_view text) {
-    constexpr std::string_view digits = "0123456789abcdef";
     auto const needs_escape = [](std::string_view c) {
         return c[0] == '"' || c[0] == '\\' || (is_control_character(c) && c[0] != '\x7F');
     };
@@ -39,7 +39,7 @@ inline void append_json_string(std::string& out, std::string_view text) {
         if (size == 0) out += not_utf8;
         else if (code == '\n') out += "\\n";
         else if (!is_control_character(c)) (out += '\\') += c;
-        else ((out += "\\u00") += digits[code >> 4U]) += digits[code & 15U];
+        else out.append("\\u").append(codecs::hex_digits(code, 4));
         text.remove_prefix(c.size());
     }
     out += '"';
