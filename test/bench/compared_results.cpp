@@ -7,17 +7,15 @@
 #include <unistd.h>
 #include <algorithm>
 #include <array>
-#include <boost/asio/io_context.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
 #include <filesystem>
-#include <functional>
 #include <quorate.hpp>
 #include <string>
 #include <string_view>
-#include <support/reserved_address.hpp>
 #include <vector>
+#include "cluster_writes.hpp"
 #include "measure.hpp"
 
 namespace {
@@ -43,47 +41,14 @@ struct byte_counter {
 
 template <bool Compares>
 double writes_per_second(fs::path const& home, std::uint32_t in_flight, std::uint32_t writes) {
-    boost::asio::io_context context{1};
     std::array<std::uint64_t, 3> stores{};
-    std::vector<quorate::first_member> members;
-    for (std::uint64_t id = 1; id <= stores.size(); ++id)
-        members.push_back({{id}, quorate_test::reserved_address()});
-    std::vector<quorate::node<byte_counter<Compares>>> nodes;
-    for (auto const& m : members) {
-        quorate::node_options options;
-        options.id = m.id;
-        options.store.directory = (home / std::to_string(m.id.value)).string();
-        options.transport.listen = m.address;
-        auto& node = nodes.emplace_back(context.get_executor(), options,
-                                        byte_counter<Compares>{&stores.at(m.id.value - 1)});
-        auto const on_start = [](auto error, auto const& report) { check(!error, report.text); };
-        if (nodes.size() == 1) node.async_bootstrap(members, on_start);
-        else node.async_join(on_start);
-    }
-    auto const is_ready = [](auto const& n) { return 2 <= n.status().applied.value; };
-    while (!std::ranges::all_of(nodes, is_ready)) context.run_one();
-    auto& leader = nodes.at(nodes.front().status().leader.value - 1);
-
-    std::uint32_t sent = 0;
-    std::uint32_t done = 0;
-    std::string const command(256, 'x');
-    std::function<void()> send_next = [&] {
-        if (writes <= sent++) return;
-        leader.async_propose(command, [&](quorate::error_code error, std::string const&) {
-            if (error) check(false, quorate::message_of(error));
-            ++done;
-            send_next();
-        });
+    auto const make_machine = [&](quorate::node_id id) {
+        return byte_counter<Compares>{&stores.at(id.value - 1)};
     };
-    double const took = seconds([&] {
-        for (std::uint32_t i = 0; i != in_flight; ++i) send_next();
-        while (done < writes && context.run_one() != 0) {
-        }
-    });
-    nodes.clear();
-    context.run();
-    fs::remove_all(home);
-    return writes / took;
+    auto const took =
+        time_writes<quorate::default_policies>(quorate::majority::of(1, 2, 3), make_machine, home,
+                                               {in_flight, writes, std::string(256, 'x')});
+    return writes / took.wall;
 }
 
 }  // namespace

@@ -6,19 +6,16 @@
 // per second of the thread's CPU time leaves out the waits for the disk and for other programs.
 #include <unistd.h>
 #include <algorithm>
-#include <boost/asio/io_context.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
-#include <ctime>
 #include <filesystem>
-#include <functional>
 #include <quorate.hpp>
 #include <quorate/rule_policies.hpp>
 #include <string>
 #include <string_view>
-#include <support/reserved_address.hpp>
 #include <vector>
+#include "cluster_writes.hpp"
 #include "measure.hpp"
 
 namespace quorate_bench::rules {
@@ -36,61 +33,12 @@ struct byte_counter {
     std::uint64_t bytes = 0;
 };
 
-struct run_time {
-    double wall = 0;
-    double cpu = 0;
-};
-
-double thread_seconds() {
-    timespec t{};
-    ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &t);
-    return static_cast<double>(t.tv_sec) + static_cast<double>(t.tv_nsec) * 1e-9;
-}
-
 template <class Policies>
 run_time measure(typename Policies::quorum const& system, fs::path const& home,
                  std::uint32_t in_flight, std::uint32_t writes) {
-    boost::asio::io_context context{1};
-    std::vector<quorate::first_member> members;
-    for (quorate::node_id const id : system.members())
-        members.push_back({id, quorate_test::reserved_address()});
-    std::vector<quorate::node<byte_counter, Policies>> nodes;
-    for (auto const& m : members) {
-        quorate::node_options<Policies> options;
-        options.id = m.id;
-        options.store.directory = (home / std::to_string(m.id.value)).string();
-        options.transport.listen = m.address;
-        auto& node = nodes.emplace_back(context.get_executor(), options);
-        auto const on_start = [](auto error, auto const& report) { check(!error, report.text); };
-        if (nodes.size() == 1) node.async_bootstrap(members, system, on_start);
-        else node.async_join(on_start);
-    }
-    auto const is_ready = [](auto const& n) { return 2 <= n.status().applied.value; };
-    while (!std::ranges::all_of(nodes, is_ready)) context.run_one();
-    auto& leader = nodes.at(nodes.front().status().leader.value - 1);
-
-    std::uint32_t sent = 0;
-    std::uint32_t done = 0;
-    std::string const command(16, 'x');
-    std::function<void()> send_next = [&] {
-        if (writes <= sent++) return;
-        leader.async_propose(command, [&](quorate::error_code error) {
-            if (error) check(false, quorate::message_of(error));
-            ++done;
-            send_next();
-        });
-    };
-    run_time took{.cpu = -thread_seconds()};
-    took.wall = seconds([&] {
-        for (std::uint32_t i = 0; i != in_flight; ++i) send_next();
-        while (done < writes && context.run_one() != 0) {
-        }
-    });
-    took.cpu += thread_seconds();
-    nodes.clear();
-    context.run();
-    fs::remove_all(home);
-    return took;
+    auto const make_machine = [](quorate::node_id) { return byte_counter{}; };
+    return time_writes<Policies>(system, make_machine, home,
+                                 {in_flight, writes, std::string(16, 'x')});
 }
 
 void print(std::vector<double> ratios, char const* unit) {
