@@ -9,10 +9,8 @@
 #include <algorithm>
 #include <concepts>
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <quorate/detail/optional_members.hpp>
-#include <quorate/detail/splitmix64.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/any_of.hpp>
 #include <quorate/quorums/detail/slot_map.hpp>
@@ -172,17 +170,7 @@ bool is_renaming_of(Q const& after, Q const& before, renamings all) {
     auto const& members = after.members();
     if (!std::ranges::is_permutation(ids, members) || lease_of(after) != lease_of(before))
         return false;
-    slot_map const places{after,
-                          [&](node_id id) { return std::ranges::find(ids, id) - ids.begin(); }};
-    bool const is_small = ids.size() <= 12;
-    std::uint64_t seed = 0;
-    for (std::uint64_t i = 0; i < (is_small ? std::uint64_t{1} << ids.size() : 256); ++i) {
-        auto const s =
-            slot_set{is_small ? i : codecs::splitmix64(seed)} & slot_set::first(ids.size());
-        for (auto const which : {question::commits, question::elects})
-            if (decides(before, which, s) != decides(after, which, places(s))) return false;
-    }
-    return true;
+    return quorums::decide_alike(before, ids, after, 12);
 }
 
 }  // namespace quorate::inline v1::quorums

@@ -7,7 +7,6 @@
 #include <cassert>
 #include <concepts>
 #include <cstddef>
-#include <cstdint>
 #include <mutex>
 #include <optional>
 #include <quorate/detail/concat.hpp>
@@ -30,20 +29,10 @@ namespace quorate::inline v1::ruling {
 /// Whether two systems agree on all sets. Precondition: they have the same members, at most 16.
 template <class Quorum>
 bool are_equivalent(Quorum const& a, Quorum const& b) {
-    auto const& ids = b.members();
-    auto const count = std::ranges::size(ids);
-    assert(count == std::ranges::size(a.members()) && count <= quorums::rule_voters_max);
-    if (a == b) return true;
-    quorums::slot_map const to_b{
-        a, [&](node_id id) {
-            return static_cast<std::size_t>(std::ranges::find(ids, id) - ids.begin());
-        }};
-    for (std::uint64_t bits = 0; bits >> count == 0; ++bits)
-        for (auto const which : {question::commits, question::elects})
-            if (quorums::decides(a, which, slot_set{bits}) !=
-                quorums::decides(b, which, to_b.places(slot_set{bits})))
-                return false;
-    return true;
+    auto const& ids = a.members();
+    assert(std::ranges::size(ids) == std::ranges::size(b.members()) &&
+           std::ranges::size(ids) <= quorums::rule_voters_max);
+    return a == b || quorums::decide_alike(a, ids, b, quorums::rule_voters_max);
 }
 
 /// Names two zones that differ only in case, and so are probably one; empty if there are none.

@@ -3,9 +3,11 @@
 #ifndef QUORATE_QUORUMS_DETAIL_SLOT_MAP_HPP
 #define QUORATE_QUORUMS_DETAIL_SLOT_MAP_HPP
 
+#include <algorithm>
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
+#include <quorate/detail/splitmix64.hpp>
 #include <quorate/quorum_system.hpp>
 
 namespace quorate::inline v1::quorums {
@@ -71,6 +73,23 @@ private:
     std::size_t count_ = 0;
     std::uint8_t places_[quorum_members_max] = {};  // by slot
 };
+
+/// Whether `a` and `b` agree on every set. `names` has, for each slot of `a`, the member of `b` that
+/// stands for it. With more than `exhaustive_max` members, only a sample of the sets is compared.
+template <class Q, class Names>
+bool decide_alike(Q const& a, Names const& names, Q const& b, std::size_t exhaustive_max) {
+    slot_map const to_b{b,
+                        [&](node_id id) { return std::ranges::find(names, id) - names.begin(); }};
+    auto const count = static_cast<std::size_t>(std::ranges::size(names));
+    bool const is_small = count <= exhaustive_max;
+    std::uint64_t seed = 0;
+    for (std::uint64_t i = 0; i < (is_small ? std::uint64_t{1} << count : 256); ++i) {
+        auto const s = slot_set{is_small ? i : codecs::splitmix64(seed)} & slot_set::first(count);
+        for (auto const which : {question::commits, question::elects})
+            if (quorums::decides(a, which, s) != quorums::decides(b, which, to_b(s))) return false;
+    }
+    return true;
+}
 
 }  // namespace quorate::inline v1::quorums
 
