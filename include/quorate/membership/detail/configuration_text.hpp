@@ -19,12 +19,17 @@
 /// Configurations as text for people.
 namespace quorate::inline v1::membership {
 
+/// "1, 2, 3"
+template <class Ids>
+std::string joined_ids(Ids const& range) {
+    std::string out;
+    for (node_id id : range) out += (out.empty() ? "" : ", ") + std::to_string(id.value);
+    return out;
+}
 /// "{1, 2, 3}"
 template <class Ids>
 std::string ids_text(Ids const& range) {
-    std::string out;
-    for (node_id id : range) out += (out.empty() ? "" : ", ") + std::to_string(id.value);
-    return codecs::concat({"{", out, "}"});
+    return codecs::concat({"{", membership::joined_ids(range), "}"});
 }
 
 inline std::string lease_text(duration lease) {

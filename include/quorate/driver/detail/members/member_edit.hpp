@@ -124,11 +124,9 @@ protected:
         for (auto id : wanted_.quorum.members())
             if (!find(id)) return name(id) + " is not a member: add it as a learner first";
         auto const& next = wanted_.quorum.members();
-        std::string gone;
-        for (auto id : voters())
-            if (std::find(next.begin(), next.end(), id) == next.end())
-                gone += (gone.empty() ? "" : ", ") + std::to_string(id.value);
-        if (!gone.empty()) note_ = "these nodes become learners: " + gone;
+        auto gone = voters();
+        std::erase_if(gone, [&](node_id id) { return std::ranges::count(next, id) != 0; });
+        if (!gone.empty()) note_ = "these nodes become learners: " + membership::joined_ids(gone);
         wanted_.source = system_source::given;
         return "";
     }
