@@ -21,7 +21,7 @@ class deciders {
 public:
     explicit deciders(configuration<Quorum> const& c)
         : first_{c.current},
-          second_{c.joint ? *c.target : c.current},
+          second_{membership::settled_half(c)},
           ground_{first_, second_, first_.stores(), second_.stores()} {
         for (member_id who : ground_.nodes().nodes()) ids_.push_back(who.id);
     }
