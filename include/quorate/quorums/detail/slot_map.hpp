@@ -74,8 +74,8 @@ private:
     std::uint8_t places_[quorum_members_max] = {};  // by slot
 };
 
-/// Whether `a` and `b` agree on every set. `names` has, for each slot of `a`, the member of `b` that
-/// stands for it. With more than `exhaustive_max` members, only a sample of the sets is compared.
+/// Whether `a` and `b` agree on every set. For each slot of `a`, `names` has the member of `b` in
+/// its place. With more than `exhaustive_max` members, only a sample of the sets is compared.
 template <class Q, class Names>
 bool decide_alike(Q const& a, Names const& names, Q const& b, std::size_t exhaustive_max) {
     slot_map const to_b{b,
