@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <quorate/codec.hpp>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/detail/hex_digits.hpp>
 #include <quorate/entry.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/detail/configuration_text.hpp>
@@ -107,12 +108,9 @@ json::object group_line(group_findings const& g, std::vector<snapshot_finding> c
 /// The first bytes of a command, in hexadecimal.
 inline std::string bytes_text(quorate::bytes_view payload) {
     constexpr std::size_t bytes_max = 32;
-    constexpr std::string_view digits = "0123456789abcdef";
     std::string out = "bytes";
-    for (auto const each : payload.first(std::min(payload.size(), bytes_max))) {
-        auto const byte = std::to_integer<std::size_t>(each);
-        out.append({' ', digits[byte >> 4U], digits[byte & 15U]});
-    }
+    for (auto const each : payload.first(std::min(payload.size(), bytes_max)))
+        out.append(" ").append(quorate::codecs::hex_digits(std::to_integer<unsigned>(each), 2));
     return payload.size() > bytes_max ? out + " ..." : out;
 }
 

@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/detail/hex_digits.hpp>
 #include <quorate/detail/utf8.hpp>
 #include <quorate/observers/detail/text.hpp>
 #include <quorate/service/detail/admin/cluster_request.hpp>
@@ -65,9 +66,7 @@ inline std::string harmless_character(std::string_view c) {
     unsigned code = static_cast<unsigned char>(c.front()) & (c.size() == 3 ? 0x0FU : 0x7FU);
     if (c.size() == 2) code &= 0x1FU;
     for (char const next : c.substr(1)) code = code << 6U | (static_cast<unsigned>(next) & 0x3FU);
-    std::string out = "\\u";
-    for (unsigned const shift : {12U, 8U, 4U, 0U}) out += "0123456789abcdef"[code >> shift & 15U];
-    return out;
+    return "\\u" + quorate::codecs::hex_digits(code, 4);
 }
 
 /// The value as JSON in one line that is safe for a terminal, with its numbers as the server wrote

@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <cstdio>
+#include <quorate/detail/hex_digits.hpp>
 #include <quorate/service/detail/json/names.hpp>
 #include <quorate/service/detail/text/text_file.hpp>
 #include <quorate/service/detail/text/words.hpp>
@@ -52,12 +53,12 @@ inline bool is_name(std::string_view word) {
 }
 
 inline std::string percent_encoded(std::string_view name) {
-    constexpr std::string_view digits = "0123456789ABCDEF";
+    using quorate::codecs::letter_case;
     std::string out;
     for (char const c : name) {
         auto const byte = static_cast<unsigned char>(c);
         if (service::is_json_name_character(c)) out += c;
-        else out.append({'%', digits[byte >> 4U], digits[byte & 15U]});
+        else out.append("%").append(quorate::codecs::hex_digits(byte, 2, letter_case::upper));
     }
     return out;
 }

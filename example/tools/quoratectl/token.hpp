@@ -7,6 +7,7 @@
 #include <unistd.h>
 #include <array>
 #include <cerrno>
+#include <quorate/detail/hex_digits.hpp>
 #include <quorate/service/detail/port/access.hpp>
 #include <quorate/service/detail/text/text_file.hpp>
 #include <string>
@@ -52,9 +53,8 @@ inline ending new_token(std::vector<std::string> const& words) {
     if (::getentropy(bytes.data(), bytes.size()) != 0)
         return fail(exit_code::refused, "the system provides no random bytes: " +
                                             std::generic_category().message(errno));
-    constexpr std::string_view digits = "0123456789abcdef";
     auto line = words[1] + " " + words[2] + " token ";
-    for (auto const byte : bytes) line.append({digits[byte >> 4U], digits[byte & 15U]});
+    for (auto const byte : bytes) line += quorate::codecs::hex_digits(byte, 2);
     return {.text = line};
 }
 

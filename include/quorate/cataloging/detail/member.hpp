@@ -8,8 +8,8 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/cataloging/detail/replica_agent.hpp>
+#include <quorate/driver/detail/members/program_level.hpp>
 #include <quorate/membership/detail/places.hpp>
-#include <quorate/membership/detail/rule_check.hpp>
 #include <quorate/node/detail/announced_address.hpp>
 #include <set>
 #include <string>
@@ -298,8 +298,7 @@ private:
             .client_address = announcements::complete(announced.client, own),
             .admin_address = announcements::complete(announced.admin, own),
             .zone = options_.zone,
-            .level =
-                host_.maker.traits->level_known() | membership::rule_level<quorum_of<Policies>>,
+            .level = driver::program_level<quorum_of<Policies>>(*host_.maker.traits),
             .groups_max = o.groups_max,
             .is_low = space.status().level != disk_level::ample ||
                       o.live_bytes_max - o.live_bytes_max / 4 <= live_bytes,

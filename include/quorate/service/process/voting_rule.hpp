@@ -3,6 +3,9 @@
 #ifndef QUORATE_SERVICE_PROCESS_VOTING_RULE_HPP
 #define QUORATE_SERVICE_PROCESS_VOTING_RULE_HPP
 
+#include <quorate/detail/push.hpp>
+// Until pop.hpp, the macros of other libraries are hidden.
+
 #include <concepts>
 #include <cstddef>
 #include <functional>
@@ -45,5 +48,8 @@ private:
 };
 
 }  // namespace quorate::inline v1
+
+// Restores the macros of other libraries.
+#include <quorate/detail/pop.hpp>
 
 #endif

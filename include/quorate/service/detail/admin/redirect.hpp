@@ -4,6 +4,7 @@
 #define QUORATE_SERVICE_DETAIL_ADMIN_REDIRECT_HPP
 
 #include <quorate/detail/concat.hpp>
+#include <quorate/detail/hex_digits.hpp>
 #include <quorate/service/detail/admin/message_json.hpp>
 #include <quorate/service/detail/http/message.hpp>
 #include <string>
@@ -17,11 +18,10 @@ inline std::string url_target(http_head const& head) {
     std::string out;
     for (char const c : head.query.empty() ? head.path : head.path + "?" + head.query) {
         auto const code = static_cast<unsigned char>(c);
-        constexpr std::string_view digits = "0123456789ABCDEF";
         if (' ' < code && code < 0x7F &&
             std::string_view{"\"#<>\\^`{|}"}.find(c) == std::string_view::npos)
             out += c;
-        else out.append({'%', digits[code >> 4U], digits[code & 15U]});
+        else out.append("%").append(codecs::hex_digits(code, 2, codecs::letter_case::upper));
     }
     return out;
 }

@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstdint>
 #include <optional>
+#include <quorate/detail/hex_digits.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/machines/session_table.hpp>
@@ -50,12 +51,11 @@ struct machine_route {
 /// Whether the segment of a path is this name. Clients write the bytes of a name that is not ASCII
 /// as in "%C3".
 inline bool spells_name(std::string_view segment, std::string_view name) {
-    constexpr std::string_view digits = "0123456789ABCDEF";
     for (char const c : name) {
         auto const byte = static_cast<unsigned char>(c);
-        char const escaped[] = {'%', digits[byte >> 4U], digits[byte & 15U]};
         if (segment.starts_with(c)) segment.remove_prefix(1);
-        else if (same_word(segment.substr(0, 3), {escaped, 3})) segment.remove_prefix(3);
+        else if (same_word(segment.substr(0, 3), "%" + codecs::hex_digits(byte, 2)))
+            segment.remove_prefix(3);
         else return false;
     }
     return segment.empty();
