@@ -105,9 +105,9 @@ function(quorate_program_set name)
         endif()
     endforeach()
 endfunction()
-set(demo_servers kv kv_client kv_ctl quoratectl stock stock_client)
+set(demo_servers quoratectl stock stock_client)
 quorate_program_set(demo_servers ${demo_servers})
-quorate_program_set(servers ${demo_servers} large_store shard_server sqlite)
+quorate_program_set(servers ${demo_servers} kv kv_client kv_ctl large_store shard_server sqlite)
 
 # --- small programs -------------------------------------------------------------------------------
 foreach(name backup billing grow member_file scores threads three_nodes)

@@ -3,7 +3,7 @@
 
 # A new file in the folder of a suite needs no line here. Any other test is one line in a stage:
 #     quorate_suite(name seconds folder)        a Boost.Test program of all files in a folder
-#     quorate_check(name seconds command...)    a command; <kv> is the path of the program kv
+#     quorate_check(name seconds command...)    a command; <stock> is the path of that program
 # functions.cmake has their options. Tests marked LONG run only in a part of test/run --long.
 include(functions.cmake)
 set(here "${CMAKE_CURRENT_SOURCE_DIR}")
@@ -90,28 +90,32 @@ quorate_suite(net 300 library/net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_L
 quorate_suite(raw 600 library/raw EXCEPT ${elsewhere})
 quorate_check(raw_cluster 60 <raw_cluster> SAYS "request 3 is done. the state is .hello.")
 
-# These tests mostly wait, so they are several entries that run side by side.
-set(clusters process_membership,process_howto,process_sessions,process_waiting_for_a_leader)
-string(APPEND clusters ,process_dead_ways,process_client_tls,process_peer_tls)
-set(limits process_client_limits,process_faults_below)
-set(restarts process_kill_and_restart,process_start_errors)
 if(NOT QUORATE_SANITIZE)
     set(with_tls stock_tls)
 endif()
+quorate_suite(howto_pages 600 servers/kv/howto.cpp LINK ${tls} STARTS quoratectl stock ${with_tls})
+quorate_suite(released_data_kv 600 servers/kv/released.cpp LINK ${tls} STARTS kv)
+
+# The tests of kv mostly wait, so they are several entries that run side by side.
+set(clusters process_membership,process_sessions,process_waiting_for_a_leader)
+string(APPEND clusters ,process_dead_ways,process_client_tls,process_peer_tls)
+set(limits process_client_limits,process_faults_below)
+set(restarts process_kill_and_restart,process_start_errors)
 add_library(preloaded MODULE support/preloaded.cpp)  # gives servers a faulty disk and name server
 target_link_libraries(preloaded PRIVATE quorate::quorate ${CMAKE_DL_LIBS})
-quorate_suite(process 2000 servers/kv LINK ${tls} FILTER !${clusters},${limits},${restarts}
-    STARTS kv kv_client kv_ctl kv_rocksdb quoratectl stock ${with_tls} preloaded)
-quorate_check(process_clusters 2000 <process> --run_test=${clusters})
-quorate_check(process_limits 1200 <process> --run_test=${limits})
-quorate_check(process_restarts 1200 <process> --run_test=${restarts})
+quorate_suite(process 2000 LONG servers/kv EXCEPT servers/kv/howto.cpp servers/kv/released.cpp
+    LINK ${tls} FILTER !${clusters},${limits},${restarts}
+    STARTS kv kv_client kv_ctl kv_rocksdb preloaded)
+quorate_check(process_clusters 2000 LONG <process> --run_test=${clusters})
+quorate_check(process_limits 1200 LONG <process> --run_test=${limits})
+quorate_check(process_restarts 1200 LONG <process> --run_test=${restarts})
 
 if(QUORATE_SANITIZE MATCHES "thread")  # this file needs no server
     quorate_suite(client 300 servers/client TSAN servers/client/handlers.cpp)
 elseif(NOT WIN32)
     quorate_program(order_server servers/order_server LINK quorate::serve)
     quorate_suite(client 1200 servers/client LINK quorate::client quorate::compiled quorate::service
-        ${tls} STARTS kv order_server stock stock_client)
+        ${tls} STARTS order_server stock stock_client)
 endif()
 if(NOT WIN32)
     quorate_suite(connections 600 LONG library/connections LINK ${tls} TSAN library/connections)
@@ -157,9 +161,10 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     quorate_check(autopilot_operation 300 "${here}/servers/autopilot/operate.py" <stock>
         <quoratectl>)
     quorate_check(proxies 300 LONG "${here}/servers/serve/proxies.py" <stock>)
-    foreach(name stock kv shard_server)
+    foreach(name stock shard_server)
         quorate_check(stop_${name} 300 "${here}/servers/serve/stop.py" <${name}> <quoratectl>)
     endforeach()
+    quorate_check(stop_kv 300 LONG "${here}/servers/serve/stop.py" <kv> <quoratectl>)
     quorate_program(upgrade_client servers/upgrade/client.cpp LINK quorate::client)
     quorate_check(upgrade_stock 600 "${here}/servers/upgrade/upgrade.py"
         <stock> <stock2> <quoratectl> <upgrade_client> <stock_client>)
@@ -180,7 +185,7 @@ endif()
 if(LINUX AND NOT QUORATE_SANITIZE)
     add_library(faulty_system MODULE servers/devices/faulty_system.cpp)
     target_link_libraries(faulty_system PRIVATE quorate::quorate ${CMAKE_DL_LIBS})
-    quorate_check(devices 600 "${here}/servers/devices/run" <kv> <faulty_system>)
+    quorate_check(devices 600 "${here}/servers/devices/run" <stock> <faulty_system>)
 
     quorate_program(write_budget bench/write_budget.cpp LINK quorate::compiled)
     quorate_check(write_budget 120 <write_budget> ALONE)
@@ -219,11 +224,13 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     quorate_check(raw_server 300 "${here}/servers/raw_server/run" <raw_server>)
     quorate_check(locks 600 "${here}/servers/locks/run" <locks> <locks_elect> <preloaded>)
     quorate_check(witness 600 "${here}/servers/witness/run"
-        <quorate_witness> <stock> <stock_client> <quoratectl> <kv>)
-    quorate_check(renewal 300 "${here}/servers/serve/renewal.py"
-        <serve_sample> <kv> <quorate_witness>)
+        <quorate_witness> <stock> <stock_tls> <stock_client> <quoratectl>)
+    quorate_check(renewal 300 "${here}/servers/serve/renewal.py" <serve_sample> <quorate_witness>)
+    quorate_check(renewal_kv 300 LONG "${here}/servers/serve/renewal.py" <kv>)
     quorate_check(local_users 300 "${here}/servers/serve/local_users.py"
-        <stock> <shard_server> <kv> <quoratectl> <kv_ctl>)
+        <quoratectl> <stock> <shard_server>)
+    quorate_check(local_users_kv 300 LONG "${here}/servers/serve/local_users.py"
+        <quoratectl> <kv> <kv_ctl>)
     quorate_check(unfinished_bodies 300 "${here}/servers/serve/unfinished_bodies.py" <stock>)
     foreach(kind kubernetes compose)
         quorate_check(deployment_${kind} 600 "${here}/servers/deployment/run" ${kind}
@@ -233,8 +240,8 @@ if(LINUX AND NOT QUORATE_SANITIZE)
     endforeach()
     quorate_check(deployment_rounds 600 "${here}/servers/deployment/run" rounds <stock> <stock_tls>
         <quoratectl>)
-    quorate_check(autopilot 600 "${here}/servers/autopilot/run" <stock> <kv> <quorate_witness>
-        <quoratectl>)
+    quorate_check(autopilot 600 "${here}/servers/autopilot/run" <stock> <stock_tls>
+        <quorate_witness> <quoratectl>)
 
     quorate_program(apple_calls platforms/apple_calls.cpp WITHOUT_BASE)
     quorate_check(apple_calls 30 LONG <apple_calls>)
@@ -264,9 +271,9 @@ quorate_check(live_counter 300 "${here}/servers/live_counter/run" <live_counter>
 quorate_check(quoratectl 120 "${here}/cli/quoratectl/run" <quoratectl> <live_counter> <inspect>)
 quorate_check(quoratectl_help 120 "${here}/cli/quoratectl/help.py" <quoratectl>)
 quorate_check(tool_flags 60 "${here}/cli/flags"
-    <inspect> <kv_client> <kv_ctl> <live_counter> <locks_elect> <quoratectl> <stock_client>)
+    <inspect> <live_counter> <locks_elect> <quoratectl> <stock_client>)
 quorate_check(more_tool_flags 60 LONG "${here}/cli/flags"
-    <check_history> <large_store_client> <quorum_lab>)
+    <check_history> <kv_client> <kv_ctl> <large_store_client> <quorum_lab>)
 quorate_check(quorum_lab 60 LONG "${here}/cli/quorum_lab/run" <quorum_lab>)
 quorate_check(sqlite 600 LONG "${here}/servers/sqlite/run" <sqlite>)
 if(TARGET sqlite)
@@ -335,6 +342,7 @@ endif()
 # --- programs that scripts and long parts build ---------------------------------------------------
 quorate_program(fuzz_record fuzz/record.cpp EXCLUDE_FROM_ALL LINK quorate::service)
 quorate_program(hold_ports support/hold_ports.cpp EXCLUDE_FROM_ALL WITHOUT_BASE)
+quorate_program(delay_port support/delay_port.cpp EXCLUDE_FROM_ALL WITHOUT_BASE)
 quorate_program(json_samples servers/json_schema EXCLUDE_FROM_ALL LINK quorate::service)
 quorate_program(kill_leader platforms/kill_leader.cpp EXCLUDE_FROM_ALL LINK quorate::compiled)
 target_compile_definitions(kill_leader PRIVATE BOOST_PROCESS_USE_STD_FS)

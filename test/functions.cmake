@@ -35,8 +35,8 @@ function(quorate_use program target)
     endif()
 endfunction()
 
-# quorate_check(name seconds word... [option...]): a test that runs a command. The word <kv> is the
-# path of the program kv. Exit code 77 skips the test. The longest time limits start first.
+# quorate_check(name seconds word... [option...]): a test that runs a command. The word <stock> is
+# the path of that program. Exit code 77 skips the test. The longest time limits start first.
 #   SAYS regex                the test passes by its output, and not by its exit code
 #   ENVIRONMENT name=value...
 #   ALONE                     no other test runs beside it

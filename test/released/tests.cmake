@@ -46,7 +46,7 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
         <locks> <shard_server> <quorate_witness> <quoratectl> <inspect>)
     quorate_check(released_routes 600 "${here}/released/routes.py"
         <stock> <quorate_witness> <shard_server>)
-    quorate_check(released_surface_kv 300 "${here}/released/surface/check.py"
+    quorate_check(released_surface_kv 300 LONG "${here}/released/surface/check.py"
         <kv> <kv_ctl> <kv_client>)
     quorate_check(released_surface_others 60 LONG "${here}/released/surface/check.py"
         <large_store> <sqlite> <quorum_lab>)

@@ -89,8 +89,8 @@ rest() {
     built clang spec_cores && check follows_spec build/clang/bin/spec_cores 1 100
     built clang raw_runs && check follows_spec build/clang/bin/raw_runs 101 20
     finish
-    check has_one_vtable build/demo/bin/kv
+    check has_one_vtable build/demo/bin/stock
     # own_rules needs two builds of one quorum type, and released_refusals two log stores.
     check has_engines 15 clang rest
-    check has_engines 7 demo demo_servers optimized
+    check has_engines 6 demo demo_servers optimized
 }

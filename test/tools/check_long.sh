@@ -48,8 +48,7 @@ run_headers_alone() { # 15: each header compiles alone
     check compiling python3 test/tools/headers.py --compiler clang++-16 --jobs "$jobs"
     check compiling python3 test/tools/headers.py --all --compiler g++ --jobs "$jobs"
 }
-run_budgets() { # 10: the compile budgets of all headers and of a service's first build
-    check test/compile/budget/run --headers
+run_budgets() { # 5: the compile budget of a service's first build
     check test/compile/budget/run --programs
 }
 
@@ -135,7 +134,7 @@ with_prometheus() { # with_prometheus COMMAND...
     prometheus_unpack || { echo "Prometheus cannot be downloaded" && return 77; }
     "$@"
 }
-run_server_tests() { # 15: the tests of servers, hosts and examples that CI leaves out
+run_server_tests() { # 25: the tests of kv, and those of servers and hosts that CI leaves out
     install_for_all_stages
     built demo servers && tested clang rest_long
 }
@@ -148,18 +147,18 @@ run_operations() { # 5: metrics and alerts, the status page, and the files for D
     check test/servers/status_page/run $clang/live_counter $demo/stock
 }
 
-compare_with_redis() { # compare_with_redis SECONDS
+compare_with_redis() { # compare_with_redis KV SECONDS
     [ -e /usr/bin/redis-check-rdb ] || { echo "there is no Redis server" && return 77; }
-    python3 test/servers/kv/compare_with_redis.py $demo/kv "$1"
+    python3 test/servers/kv/compare_with_redis.py "$@"
 }
 run_kv() { # 15: a Go client, Redis, slow links, a slow host and more file systems
-    install_optional go devices python
-    built demo demo_servers && built clang process node_tests faulty_system || return
+    install_optional clients go devices python
+    built demo kv kv_client kv_ctl stock && built clang process node_tests faulty_system || return
     check process_test process_real_clients/redigo
     check process_test process_slow_links
-    check compare_with_redis 120
+    check compare_with_redis $demo/kv 120
     check env QUORATE_SLOW_WRITES=6000 $clang/node_tests --run_test='node_real/a_slow_machine*'
-    check test/servers/devices/run $demo/kv build/clang/test/libfaulty_system.so --long
+    check test/servers/devices/run $demo/stock build/clang/test/libfaulty_system.so --long
 }
 run_clients() { # 5: a million exactly-once writes while servers are killed or cut off
     built demo demo_servers && built clang client && check env QUORATE_CLIENT_WRITES=1000000 \
@@ -171,13 +170,14 @@ run_locks() { # 10: when leases end, while leaders are killed and wall clocks ju
             build/clang/test/libpreloaded.so
 }
 run_witnesses() { # 10: pauses, throughput and bytes of two servers and a witness
-    built demo demo_servers quorate_witness && built clang leased_server &&
+    built demo demo_servers stock_tls quorate_witness kv && built clang leased_server &&
         check test/servers/witness/run --long --leased-server $clang/leased_server \
-            $demo/{quorate_witness,stock,stock_client,quoratectl,kv}
+            --kv $demo/kv $demo/{quorate_witness,stock,stock_tls,stock_client,quoratectl}
 }
 run_autopilot() { # 15: automatic repairs of wiped disks and dead servers under load
-    built demo demo_servers quorate_witness &&
-        check test/servers/autopilot/run --long $demo/{stock,kv,quorate_witness,quoratectl}
+    built demo demo_servers stock_tls quorate_witness kv &&
+        check test/servers/autopilot/run --long --kv $demo/kv \
+            $demo/{stock,stock_tls,quorate_witness,quoratectl}
 }
 run_notes() { # 5: a program with its own data and store is imported, killed, wiped and restored
     check packages_install notes && built demo notes quoratectl &&

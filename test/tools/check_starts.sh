@@ -55,7 +55,8 @@ start_protocol() {
 
 start_servers() {
     "$clang/process" --list_content 2>&1 | grep redigo &&
-        "$clang/client" --list_content 2>&1 | grep counted_writes && compare_with_redis 1 &&
+        "$clang/client" --list_content 2>&1 | grep counted_writes &&
+        compare_with_redis "$clang/kv" 1 &&
         test/cli/quoracle/run "$clang/quorum_lab" programs 10
 }
 
@@ -65,8 +66,9 @@ start_servers() {
 # Defining its include guard hides the node's engine, which would take a third of the time. g++
 # compiles it in build/demo, and here for the default policies and for the least that a user writes.
 start_gcc() {
-    local files whole='contract|quorate_compiled'
-    local suites='/(client|hosts|net|node_tests|process|rocksdb|sqlite_machine|unit)\.dir/'
+    local files whole='contract|kv_engine|quorate_compiled'
+    local suites='/(client|hosts|howto_pages|net|node_tests|process|released_data_kv|rocksdb'
+    suites+='|sqlite_machine|unit)\.dir/'
     configure gcc-release && compile gcc quorate_base || return
     files=$(objects gcc "${clang_stages[@]}" | grep -vxFf <(objects demo demo_servers optimized))
     # shellcheck disable=SC2046  # these paths have no spaces
@@ -114,7 +116,8 @@ start_b2() { with_b2 -n >/dev/null && with_b2 one_file; }
 check_starts() {
     local start
     install_for_servers
-    built demo demo_servers simulation exhaustive && built clang process client quorum_lab || return
+    built demo demo_servers simulation exhaustive &&
+        built clang process client kv quorum_lab || return
     for start in $(compgen -A function start_); do later "$start"; done
     begin
     finish

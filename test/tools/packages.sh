@@ -12,13 +12,13 @@ packages_of() { # packages_of GROUP...
     case "$1" in
     build) echo g++ cmake ninja-build libboost1.81-dev libssl-dev openssl ;;
     clang) echo clang-16 lld-16 ;; # without them, test/run uses g++ and takes longer
-    demo) echo curl redis-tools ;;
+    demo) echo curl ;;
     all) echo clang-16 lld-16 clang-format-16 libclang-rt-16-dev llvm-16 libboost1.81-tools-dev \
         python3 iproute2 curl ;; # for test/run --all
     lint) echo clang-tidy-22 shellcheck python3-pip libsqlite3-dev ;;
     book) echo python3-sphinx python3-myst-parser furo ;; # for doc/build
     python) echo python3 python3-pip python3-redis ;;
-    clients) echo libhiredis-dev nodejs node-redis ;;
+    clients) echo redis-tools libhiredis-dev nodejs node-redis ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
     notes) echo librocksdb-dev libuv1-dev libprotobuf-dev protobuf-compiler ;;
     protoc) echo protobuf-compiler ;;

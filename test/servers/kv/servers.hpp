@@ -43,6 +43,7 @@ bool eventually(Condition condition, std::chrono::seconds bound = std::chrono::s
     return true;
 }
 
+#ifdef QUORATE_KV_BINARY
 /// The programs that serve kv, with its state in memory and, if it was built, in RocksDB.
 inline std::vector<std::string> kv_programs() {
     std::vector<std::string> all{QUORATE_KV_BINARY};
@@ -51,6 +52,7 @@ inline std::vector<std::string> kv_programs() {
 #endif
     return all;
 }
+#endif
 
 class temporary_directory {
 public:
@@ -179,7 +181,11 @@ public:
 
     /// By which names the list of first members knows the nodes; if empty, by their addresses.
     std::vector<std::string> hosts;
+#ifdef QUORATE_KV_BINARY
     std::string server = QUORATE_KV_BINARY;
+#else
+    std::string server;
+#endif
     /// Options that each node is started with.
     std::vector<std::string> options;
 

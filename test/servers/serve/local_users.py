@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""test/servers/serve/local_users.py STOCK SHARD_SERVER KV QUORATECTL KV_CTL
+"""test/servers/serve/local_users.py QUORATECTL [STOCK] [SHARD_SERVER] [KV KV_CTL]
 
 Servers without credentials run as one user, and another user of the host tries to administer them
 (rule: only-the-owner-administers). It needs root, to be both."""
@@ -20,7 +20,9 @@ for folder in FOLDER, FOLDER.parent:
     folder.chmod(folder.stat().st_mode | 0o111)
 FOLDER.chmod(0o1777)
 # The other users may be unable to reach the build's folder.
-STOCK, HOST, KV, CTL, KV_CTL = (shutil.copy(program, FOLDER) for program in sys.argv[1:])
+PROGRAMS = {os.path.basename(program): shutil.copy(program, FOLDER) for program in sys.argv[1:]}
+CTL = PROGRAMS.pop("quoratectl")
+KV_CTL = PROGRAMS.pop("kv_ctl", "")
 
 
 def as_user(user: int) -> list[object]:
@@ -48,8 +50,8 @@ def check_users(tool: str, at: str, *requests: str) -> None:
             assert "own user and root" in why if user == OTHER else not why, (user, request, why)
 
 
-def service() -> None:
-    with owned(STOCK).start_alone("--host", "stock.example") as server:
+def service(program: str) -> None:
+    with owned(program).start_alone("--host", "stock.example") as server:
         check_users(CTL, server.at, "backup stock{}.backup", "priority 1 7", "snapshot")
         assert not list(FOLDER.glob(f"stock{OTHER}.backup"))
         for request in ["members"], ["status"], ["propose", "add", '{"article":"nail","count":1}']:
@@ -64,8 +66,8 @@ def service() -> None:
         assert not refusal(OTHER, CTL, "--at", server.at, "backup", "trusted.backup")
 
 
-def host() -> None:
-    with owned(HOST) as server:
+def host(program: str) -> None:
+    with owned(program) as server:
         server.start("--found", server.member(), "--create", 1, "--stable-after", 1100)
         server.await_ready()
         until("the group", lambda: server.ask("/v1/groups/1/queries/count", {})[0] == 200)
@@ -73,8 +75,8 @@ def host() -> None:
         assert not refusal(OTHER, CTL, "--at", server.at, "groups")
 
 
-def key_value_store() -> None:
-    with owned(KV).start_alone() as server:
+def key_value_store(program: str) -> None:
+    with owned(program).start_alone() as server:
         check_users(KV_CTL, server.redis_at, "backup kv{}.backup", "priority 1 7")
         check_users(CTL, server.at, "snapshot")
         assert not refusal(OTHER, KV_CTL, "--at", server.redis_at, "members")
@@ -82,7 +84,7 @@ def key_value_store() -> None:
         assert not refusal(OTHER, KV_CTL, "--at", server.redis_at, "backup", "trusted_kv.backup")
 
 
-service()
-host()
-key_value_store()
+SCENARIOS = {"stock": service, "shard_server": host, "kv": key_value_store}
+for name, path in PROGRAMS.items():
+    SCENARIOS[name](path)
 print("local users: ok")
