@@ -67,7 +67,8 @@ function(quorate_check name seconds)
     add_test(NAME ${name} COMMAND ${command})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${seconds} COST ${seconds}
         RUN_SERIAL ${arg_ALONE}
-        LABELS "${name};${stage}" SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}")
+        LABELS "${name};${stage}" SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}"
+        ENVIRONMENT_MODIFICATION "PYTHONPATH=path_list_prepend:${PROJECT_SOURCE_DIR}/test/support")
     if(arg_SAYS)
         set_tests_properties(${name} PROPERTIES PASS_REGULAR_EXPRESSION "${arg_SAYS}")
     endif()

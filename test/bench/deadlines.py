@@ -14,6 +14,8 @@ import tempfile
 import time
 from collections.abc import Iterator, Sequence
 
+sys.path.append(f"{sys.path[0]}/../support")
+sys.path.append(f"{sys.path[0]}/../servers/groups")
 import bounds
 from cluster import until
 from groups import REST_PERIOD, Parts, cpu_seconds

@@ -22,6 +22,7 @@ import tempfile
 import time
 from collections.abc import Callable, Iterable
 
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import (ROOT, SERVE, Client, Cluster, Server, execute, is_listening, run,
                      temporary_folder, until)
 from comparison import post

@@ -2,8 +2,10 @@
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Tests the arithmetic of defaults_table.py."""
+import sys
 import unittest
 
+sys.path.append(f"{sys.path[0]}/../support")
 from defaults_table import BASELINE, Figure, compare
 
 

@@ -9,6 +9,7 @@ import statistics
 import sys
 import time
 
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import ADD, Cluster, until
 
 TARGET_SECONDS = 2

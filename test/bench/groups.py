@@ -12,11 +12,14 @@ import contextlib
 import dataclasses
 import signal
 import statistics
+import sys
 import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import TypeVar
 
+sys.path.append(f"{sys.path[0]}/../support")
+sys.path.append(f"{sys.path[0]}/../servers/groups")
 from cluster import Network, isolate, skip, skip_all, until
 from hosts import PATIENCE, Host, ask_all, each, start_all, three_hosts, total, wait_for_rest
 

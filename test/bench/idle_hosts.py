@@ -5,8 +5,10 @@
 import argparse
 import re
 import statistics
+import sys
 import time
 
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import SHARD_SERVER, Cluster, run, until
 
 GROUPS = 120

@@ -16,6 +16,8 @@ import sys
 import time
 from collections.abc import Callable
 
+sys.path.append(f"{sys.path[0]}/../support")
+sys.path.append(f"{sys.path[0]}/../servers/notes")
 from bounds import IMPORT_SPEED, import_speed
 from cluster import Load, spawn, until
 from notes import NotesCluster, NotesServer

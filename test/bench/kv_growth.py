@@ -26,10 +26,12 @@ import pathlib
 import resource
 import statistics
 import subprocess
+import sys
 import tempfile
 import time
 from collections.abc import Iterator
 
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import Cluster, until
 from kv_load import Load, medians
 from snapshots import Client, info

@@ -9,8 +9,10 @@ import argparse
 import concurrent.futures
 import contextlib
 import statistics
+import sys
 import time
 
+sys.path.append(f"{sys.path[0]}/../support")
 from bounds import SNAPSHOT_PAUSE, Bound
 from cluster import ADD, SERVE, Client, Cluster, Server, run, temporary_folder
 from comparison import Comparison, ratios

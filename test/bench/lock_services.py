@@ -14,12 +14,15 @@ import os
 import runpy
 import signal
 import statistics
+import sys
 import time
 import uuid
 from collections.abc import Callable, Iterator, Sequence
 from multiprocessing.process import BaseProcess
 from typing import Any
 
+sys.path.append(f"{sys.path[0]}/../support")
+sys.path.append(f"{sys.path[0]}/../../example/programs/locks")
 from bounds import HANDOVERS
 from cluster import PATIENCE, Client, released_tree, until
 from comparison import Comparison, encoded, post, ratios, spread

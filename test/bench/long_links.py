@@ -11,9 +11,11 @@ import contextlib
 import functools
 import json
 import statistics
+import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
 
+sys.path.append(f"{sys.path[0]}/../support")
 from bounds import DISTANT_HOST, DISTANT_SNAPSHOT, DISTANT_SPEED
 from cluster import (ADD, Client, Cluster, Network, Server, endpoint, isolate, skip, skip_all,
                      until)

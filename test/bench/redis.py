@@ -14,6 +14,7 @@ import pathlib
 import shutil
 import sys
 
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import Cluster, Process, endpoint, reserve_address, temporary_folder
 from kv_load import Load, medians
 

@@ -14,6 +14,7 @@ import statistics
 import sys
 import tempfile
 
+sys.path.append(f"{sys.path[0]}/../support")
 import bounds
 from cluster import ROOT, released_tree, run, temporary_folder
 from comparison import ratios, spread

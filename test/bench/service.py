@@ -12,10 +12,12 @@ import pathlib
 import shutil
 import statistics
 import subprocess
+import sys
 import tempfile
 from collections.abc import Callable
 from typing import NamedTuple
 
+sys.path.append(f"{sys.path[0]}/../support")
 import aeron_cluster
 from cluster import Cluster, Program, Server, is_listening, skip, temporary_folder, until
 

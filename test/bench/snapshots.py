@@ -17,6 +17,7 @@ import subprocess
 import sys
 import time
 
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import Cluster, Load, Server, endpoint, spawn, until
 
 VALUE = 64 << 10

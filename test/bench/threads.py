@@ -9,9 +9,11 @@ Exits with 3 if the target is missed."""
 import argparse
 import selectors
 import struct
+import sys
 import time
 from typing import NamedTuple
 
+sys.path.append(f"{sys.path[0]}/../support")
 from bounds import Bound
 from cluster import PATIENCE, Cluster, Server, Stream, until
 from comparison import Comparison, ratios, spread

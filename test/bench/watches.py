@@ -23,6 +23,7 @@ import statistics
 import sys
 import time
 
+sys.path.append(f"{sys.path[0]}/../support")
 from bounds import KEYED_WATCH_CPU, WATCH_LATENCY, WATCHED_RATE
 from cluster import (ADD, LEFT, PATIENCE, Client, Json, Server, ask, endpoint, temporary_folder,
                      until)

@@ -14,6 +14,7 @@ import sys
 from collections.abc import Iterator
 
 sys.dont_write_bytecode = True
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import IDS, PATIENCE, Cluster, Json, Server, expect, isolate, run, until  # noqa: E402
 from stored import (  # noqa: E402
     ARCHIVES, RAW, ask_raw, expect_equal, membership, pack, post, reserve_stored_address,

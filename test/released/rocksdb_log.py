@@ -11,6 +11,7 @@ import pathlib
 import sys
 from collections.abc import Iterable
 
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import ROOT, expect, released_tree, run, temporary_folder
 
 NEWEST = "fb26f50a"

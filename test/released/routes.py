@@ -13,6 +13,7 @@ import sys
 import textwrap
 from collections.abc import Iterator
 
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import Client, Cluster, reserve_address, until, write_access_file
 
 RECORD = pathlib.Path(__file__).with_suffix(".txt")

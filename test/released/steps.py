@@ -16,6 +16,7 @@ import subprocess
 import sys
 
 sys.dont_write_bytecode = True
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import ROOT, released_tree, temporary_folder  # noqa: E402
 
 HERE = ROOT / "test/released"

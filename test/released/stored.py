@@ -18,6 +18,7 @@ import sys
 from collections.abc import Callable
 
 sys.dont_write_bytecode = True
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import (  # noqa: E402
     PATIENCE, ROOT, Cluster, Json, Program, Server, endpoint, expect, is_listening, isolate, run,
     until, write_access_file)

@@ -17,6 +17,8 @@ import pathlib
 import sys
 
 sys.dont_write_bytecode = True
+sys.path.append(f"{sys.path[0]}/../support")
+sys.path.append(f"{sys.path[0]}/../servers/groups")
 from cluster import (  # noqa: E402
     ROOT, Cluster, Json, Server, expect, released_tree, run, temporary_folder, until)
 from stored import DATA, pack  # noqa: E402

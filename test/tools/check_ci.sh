@@ -30,7 +30,7 @@ install_compilers() {
 
 # Without a library, CMake leaves out its tests. This function reports them as skipped.
 install_for_servers() {
-    install_optional clients python service sqlite stores
+    install_optional clients python redis service sqlite stores
     redis_py_install || skip redis-py "it cannot be installed"
     pyyaml_install || skip PyYAML "it cannot be installed"
 }

@@ -152,7 +152,7 @@ compare_with_redis() { # compare_with_redis KV SECONDS
     python3 test/servers/kv/compare_with_redis.py "$@"
 }
 run_kv() { # 15: a Go client, Redis, slow links, a slow host and more file systems
-    install_optional clients go devices python
+    install_optional go devices python redis
     built demo kv kv_client kv_ctl stock && built clang process node_tests faulty_system || return
     check process_test process_real_clients/redigo
     check process_test process_slow_links
@@ -265,6 +265,7 @@ run_small_disks() { # 5: a dead host's replicas do not fit until a host is added
 # === releases: formats, messages and public names
 
 run_upgrade() { # 30: upgrades from the released servers, under load and after a full stop
+    check packages_install redis || return
     built demo servers quorate_witness && built clang own_type_server rule_server &&
         check test/released/upgrade $demo $clang || return
     check env QUORATE_SERVER_THREADS=2 test/released/upgrade $demo --only hosts_with_catalog

@@ -18,7 +18,8 @@ packages_of() { # packages_of GROUP...
     lint) echo clang-tidy-22 shellcheck python3-pip libsqlite3-dev ;;
     book) echo python3-sphinx python3-myst-parser furo ;; # for doc/build
     python) echo python3 python3-pip python3-redis ;;
-    clients) echo redis-tools libhiredis-dev nodejs node-redis ;;
+    redis) echo redis-tools ;;
+    clients) echo libhiredis-dev nodejs node-redis ;;
     go) echo golang-go golang-github-gomodule-redigo-dev ;;
     notes) echo librocksdb-dev libuv1-dev libprotobuf-dev protobuf-compiler ;;
     protoc) echo protobuf-compiler ;;

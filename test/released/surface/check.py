@@ -8,6 +8,8 @@ import pathlib
 import sys
 
 sys.dont_write_bytecode = True
+sys.path.append(f"{sys.path[0]}/../../support")
+sys.path.append(f"{sys.path[0]}/..")
 import facts  # noqa: E402
 import observe  # noqa: E402
 from steps import RECORD, upgraded_record  # noqa: E402

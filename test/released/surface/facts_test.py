@@ -8,6 +8,8 @@ import unittest
 from collections.abc import Callable, Iterable
 
 sys.dont_write_bytecode = True
+sys.path.append(f"{sys.path[0]}/../../support")
+sys.path.append(f"{sys.path[0]}/..")
 import facts  # noqa: E402
 from cluster import ROOT  # noqa: E402
 from steps import RECORD  # noqa: E402

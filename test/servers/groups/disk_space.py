@@ -4,7 +4,9 @@
 """Overwrites the state of one shard_server again and again, and compares the peak of its disk space
 with the formula in doc/groups_sizing.md."""
 import argparse
+import sys
 
+sys.path.append(f"{sys.path[0]}/../../support")
 from cluster import Load, expect
 from operation import GroupClient, Trial, in_parallel, new_trial
 

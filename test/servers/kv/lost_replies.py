@@ -8,6 +8,7 @@ import sys
 import unittest
 from collections.abc import Callable
 
+sys.path.append(f"{sys.path[0]}/../../../example/python_session")
 import redis
 import session
 

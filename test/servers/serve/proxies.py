@@ -16,6 +16,7 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 
+sys.path.append(f"{sys.path[0]}/../../support")
 from cluster import (ADD, IDS, LEFT, ROOT, Client, Cluster, Load, Process, Stream, ask, blocks_of,
                      is_listening, reserve_address, skip_all, until)
 

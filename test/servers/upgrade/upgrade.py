@@ -16,8 +16,10 @@ import select
 import signal
 import struct
 import subprocess
+import sys
 from collections.abc import Callable, Iterator
 
+sys.path.append(f"{sys.path[0]}/../../../example/stock")
 from client import Client
 from cluster import (IDS, PATIENCE, Cluster, Json, Load, Server, run, spawn, stock_load, until,
                      write_access_file)

@@ -19,10 +19,12 @@
         assert c.leader().result(*LEFT) >= load.counts["applied"]
         assert "majority" in c.ctl("members")
 
-A script finds this package through a symbolic link in its own folder, as it finds any module of
-another folder:
+ctest and test/run put test/support into PYTHONPATH. To start a script by hand, do the same:
 
-    ln -s ../../support/cluster test/servers/NAME/
+    PYTHONPATH=test/support test/servers/sites/run PROGRAM...
+
+A script that a page tells people to start extends sys.path itself, and so does one that imports a
+module of another folder.
 
 faults.py and relay.py have the faults, and test/servers/faults/run shows how to use each.
 network.py has long links for benchmarks.

@@ -1,1 +1,0 @@
-../servers/notes/notes.py

@@ -1,1 +1,0 @@
-../servers/groups/hosts.py

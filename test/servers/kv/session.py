@@ -1,1 +1,0 @@
-../../../example/python_session/session.py

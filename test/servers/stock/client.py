@@ -1,1 +1,0 @@
-../../../example/stock/client.py

@@ -1,1 +1,0 @@
-../../released/steps.py
