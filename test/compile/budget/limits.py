@@ -9,15 +9,14 @@ Figures = dict[str, tuple[float, ...]]  # by file, in the order of `columns(file
 
 # The figures repeat to within half a percent, so nearly all of this is room for small changes.
 TOLERANCE = 0.03
-# A few more lines in a tiny header are no finding. This is about 6 KB of preprocessed text.
-HEADER_SLACK = 0.002
 TOOLCHAIN = "measured with "
+RENEWAL = "`test/compile/budget/run --write`"
 # The two lines of what a user of quorate::serve compiles the first time.
 FIRST_BUILD_FRONT_END = "first_service_build:front_end"
 FIRST_BUILD_OPTIMIZED = "first_service_build:optimized"
 INTRODUCTION = """\
 # What each file costs to compile, as multiples of what echo.cpp costs. A program has
-# three figures: work, memory and code. A header has one: its size after preprocessing.
+# three figures: work, memory and code.
 # The first build of a service has two lines: the work of the compiler's front end on quorate's two
 # libraries, and the code of all four files at -O2.
 # Only `test/compile/budget/run --write` writes this file: look at its diff before you commit it.
@@ -29,16 +28,12 @@ class Budget(NamedTuple):
     figures: Figures
 
 
-def is_header(file: str) -> bool:
-    return file.endswith(".hpp")
-
-
 def columns(file: str) -> tuple[str, ...]:
     if file == FIRST_BUILD_FRONT_END:
         return ("work",)
     if file == FIRST_BUILD_OPTIMIZED:
         return ("code",)
-    return ("text",) if is_header(file) else ("work", "memory", "code")
+    return ("work", "memory", "code")
 
 
 def parse(text: str) -> Budget:
@@ -63,26 +58,22 @@ def render(budget: Budget) -> str:
     return f"{INTRODUCTION}{TOOLCHAIN}{budget.toolchain}\n{rows}"
 
 
-def renewal(file: str) -> str:
-    return f"`test/compile/budget/run --write --{'headers' if is_header(file) else 'programs'}`"
-
-
 def findings(files: Collection[str], measured: Figures, recorded: Figures) -> list[str]:
     """One line for each disagreement. `files` are all that need a line, measured or not."""
-    found = [f"{file}: it has a line, but is no public header or measured program any more. "
-             f"Run {renewal(file)}." for file in recorded if file not in files]
-    found += [f"{file}: it has no line. Run {renewal(file)}."
+    found = [f"{file}: it has a line, but is no measured program any more. "
+             f"Run {RENEWAL}." for file in recorded if file not in files]
+    found += [f"{file}: it has no line. Run {RENEWAL}."
               for file in files if file not in recorded]
     for file, figures in measured.items():
         limits = recorded.get(file, figures)  # a missing line is reported above
         for column, figure, limit in zip(columns(file), figures, limits, strict=True):
-            margin = limit * TOLERANCE + (HEADER_SLACK if is_header(file) else 0)
+            margin = limit * TOLERANCE
             if figure > limit + margin:
                 found.append(f"{file}: {column} is {figure:.3f}, above the budget of {limit:.3f}. "
-                             f"Make it cheaper, or accept the cost with {renewal(file)}.")
+                             f"Make it cheaper, or accept the cost with {RENEWAL}.")
             elif figure < limit - margin:
                 found.append(f"{file}: {column} is {figure:.3f}, below the budget of {limit:.3f}. "
-                             f"Keep the gain with {renewal(file)}.")
+                             f"Keep the gain with {RENEWAL}.")
     return found
 
 

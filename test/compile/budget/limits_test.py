@@ -6,7 +6,7 @@ import unittest
 
 import limits
 
-RECORDED = {"a.cpp": (2.0, 1.0, 10.0), "large.hpp": (1.0,), "tiny.hpp": (0.001,),
+RECORDED = {"a.cpp": (2.0, 1.0, 10.0), "old.cpp": (1.0, 1.0, 1.0),
             limits.FIRST_BUILD_FRONT_END: (8.0,), limits.FIRST_BUILD_OPTIMIZED: (20.0,)}
 
 
@@ -30,9 +30,9 @@ class Findings(unittest.TestCase):
     def test_each_figure_of_a_program_fails_in_both_directions(self) -> None:
         for column, name in enumerate(["work", "memory", "code"]):
             self.assertRegex(findings(scaled(column, 1.031)),
-                             rf"^a.cpp: {name} .* above .* cheaper.* --write --programs`.$")
+                             rf"^a.cpp: {name} .* above .* cheaper.* --write`.$")
             self.assertRegex(findings(scaled(column, 0.969)),
-                             rf"^a.cpp: {name} .* below .* gain .* --write --programs`.$")
+                             rf"^a.cpp: {name} .* below .* gain .* --write`.$")
 
     def test_each_line_of_the_first_build_fails_in_both_directions(self) -> None:
         for line, name in ((limits.FIRST_BUILD_FRONT_END, "work"),
@@ -41,24 +41,16 @@ class Findings(unittest.TestCase):
             self.assertEqual(findings({line: (recorded * 1.025,)}), "")
             for factor, side in (1.031, "above"), (0.969, "below"):
                 self.assertRegex(findings({line: (recorded * factor,)}),
-                                 rf"^{line}: {name} .* {side} .* --write --programs`.$")
-
-    def test_a_header_fails_in_both_directions(self) -> None:
-        self.assertRegex(findings({"large.hpp": (1.035,)}), "^large.hpp: text .* above .*--headers")
-        self.assertRegex(findings({"large.hpp": (0.965,)}), "^large.hpp: text .* below .*--headers")
-
-    def test_a_tiny_header_may_gain_lines_but_no_large_include(self) -> None:
-        self.assertEqual(findings({"tiny.hpp": (0.002,)}), "")
-        self.assertIn("above", findings({"tiny.hpp": (0.004,)}))
+                                 rf"^{line}: {name} .* {side} .* --write`.$")
 
     def test_a_line_without_a_file_fails_although_nothing_is_measured(self) -> None:
-        [found] = limits.findings(RECORDED.keys() - {"tiny.hpp"}, {}, RECORDED)
-        self.assertRegex(found, "^tiny.hpp: it has a line, but")
+        [found] = limits.findings(RECORDED.keys() - {"old.cpp"}, {}, RECORDED)
+        self.assertRegex(found, "^old.cpp: it has a line, but")
 
     def test_a_file_without_a_line_fails_once(self) -> None:
-        for measured in {}, {"new.hpp": (1.0,)}:
-            [found] = limits.findings([*RECORDED, "new.hpp"], measured, RECORDED)
-            self.assertRegex(found, "^new.hpp: it has no line")
+        for measured in {}, {"new.cpp": (1.0, 1.0, 1.0)}:
+            [found] = limits.findings([*RECORDED, "new.cpp"], measured, RECORDED)
+            self.assertRegex(found, "^new.cpp: it has no line")
 
     def test_a_fixed_limit_of_work_has_no_tolerance(self) -> None:
         self.assertEqual(limits.work_findings(RECORDED, {"a.cpp": 2.0, "unmeasured.cpp": 1.0}), [])
@@ -85,8 +77,9 @@ class Format(unittest.TestCase):
         self.assertEqual(limits.parse(limits.render(budget)), budget)
 
     def test_a_damaged_file_is_refused(self) -> None:
-        for text in ("", "a.hpp 1\n", "measured with x\na.cpp 1 2\n", "measured with x\na.hpp b\n",
-                     "measured with x\na.hpp 1\na.hpp 2\n"):
+        for text in ("", "a.cpp 1 2 3\n", "measured with x\na.cpp 1 2\n",
+                     "measured with x\na.cpp 1 2 b\n",
+                     "measured with x\na.cpp 1 2 3\na.cpp 1 2 4\n"):
             with self.assertRaises(ValueError):
                 limits.parse(text)
 
