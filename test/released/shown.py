@@ -12,6 +12,7 @@ import sys
 from collections.abc import Iterable
 
 sys.dont_write_bytecode = True
+sys.path.append(f"{sys.path[0]}/../support")
 from cluster import ROOT  # noqa: E402
 from steps import RELEASE, all_steps, upgraded_tree  # noqa: E402
 from surface.list_types import supported_names  # noqa: E402
@@ -31,6 +32,13 @@ def pages(tree: pathlib.Path) -> dict[str, str]:
     files = [tree / "README.md", *tree.glob("doc/**/*.md"), *tree.glob("example/**/*.md")]
     return {name: file.read_text() for file in sorted(files)
             if not (name := str(file.relative_to(tree))).startswith(NOT_FOR_USERS)}
+
+
+def file_of_today(name: str) -> pathlib.Path:
+    """Today's form of a released file. Some examples have moved to a subfolder."""
+    places = (ROOT / re.sub("^example/", f"example/{folder}", name)
+              for folder in ("", "programs/", "tools/"))
+    return next((file for file in places if file.is_file()), ROOT / name)
 
 
 def with_includes(tree: pathlib.Path, source: str) -> list[str]:
@@ -82,9 +90,11 @@ def gone_since(tree: pathlib.Path) -> set[str]:
     gone |= {header for header in re.findall(r"[\w/]+\.hpp", shown)
              for path in (header, f"quorate/{header}")
              if (tree / "include" / path).is_file() and not (ROOT / "include" / path).is_file()}
+    without_flags_and_folders = re.sub(r"--\w+-[\w-]+|\b\w+/", "", shown)
     # A word that today's examples still have is one of their own.
-    gone |= ((words_of(shown) & words_of(code_of(tree.glob("include/**/*.hpp")))) -
-             words_of(code_of([*ROOT.glob("include/**/*.hpp"), *(ROOT / name for name in files)])))
+    gone |= ((words_of(without_flags_and_folders) &
+              words_of(code_of(tree.glob("include/**/*.hpp")))) -
+             words_of(code_of([*ROOT.glob("include/**/*.hpp"), *map(file_of_today, files)])))
 
     paths = re.findall(r"(?:test|doc|example|packaging|\.ci)/[\w./-]*\w", manual)
     scripts = {path for path in paths
