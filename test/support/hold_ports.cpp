@@ -3,6 +3,7 @@
 
 // Prints free ports for the servers of example/demo, and reserves them until its input ends.
 // `kv_client ports` does the same, but the demo's first write would wait longer for its build.
+// The demo of 0.4, which test/released/programs runs, needs all 28.
 #include <cstdio>
 #include <programs/kv_client/free_ports.hpp>
 
