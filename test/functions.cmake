@@ -35,8 +35,8 @@ function(quorate_use program target)
     endif()
 endfunction()
 
-# quorate_check(name seconds word... [option...]): a test that runs a command. The word <kv> is the
-# path of the program kv. Exit code 77 skips the test. The longest time limits start first.
+# quorate_check(name seconds word... [option...]): a test that runs a command. The word <stock> is
+# the path of that program. Exit code 77 skips the test. The longest time limits start first.
 #   SAYS regex                the test passes by its output, and not by its exit code
 #   ENVIRONMENT name=value...
 #   ALONE                     no other test runs beside it
@@ -67,7 +67,8 @@ function(quorate_check name seconds)
     add_test(NAME ${name} COMMAND ${command})
     set_tests_properties(${name} PROPERTIES TIMEOUT ${seconds} COST ${seconds}
         RUN_SERIAL ${arg_ALONE}
-        LABELS "${name};${stage}" SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}")
+        LABELS "${name};${stage}" SKIP_RETURN_CODE 77 ENVIRONMENT "${arg_ENVIRONMENT}"
+        ENVIRONMENT_MODIFICATION "PYTHONPATH=path_list_prepend:${PROJECT_SOURCE_DIR}/test/support")
     if(arg_SAYS)
         set_tests_properties(${name} PROPERTIES PASS_REGULAR_EXPRESSION "${arg_SAYS}")
     endif()
