@@ -39,6 +39,14 @@ namespace quorate::inline v1 {
 /// the dead voter's zone. It tries every choice for up to nine voters and spares; a larger cluster
 /// may improve in several steps, or miss the best choice.
 ///
+/// A new leader starts all timers at zero. If the program's rule gives another shape for the new
+/// voters, the autopilot only replaces a dead voter or returns a lent vote, and applies the rule in
+/// the same change. A lent vote does not return to a server without a zone, if the cluster would be
+/// worse off because of later moves, or if writes would be in fewer zones.
+///
+/// The leader refuses a change after which the unlisted voters are a quorum, except for a fallback,
+/// the way back, and the opening of a pending cluster. The autopilot then reports `blocked`.
+///
 /// A server that keeps crashing counts as failed until it has worked for `stable_after`, and only
 /// then does its priority make it the leader. After a change fails, the server that it needed is
 /// not tried again for a time that doubles, from twice `stable_after` to twice `dead_after`.

@@ -14,6 +14,32 @@ struct disk_space {
 };
 
 /// How little space is left on a disk, in ascending order. doc/repair.md has the thresholds.
+///
+/// A node measures its disk every second, and more often under heavy load. A custom file policy is
+/// measured only if it has `free_space`. For a custom log store without that function, the node
+/// measures the disk of its `directory`, or else that of the snapshots. Copies of the state count
+/// against the log's disk; if that is too small for them, set the reserve to 0. A database's
+/// temporary snapshots occupy the room for the next snapshot, so they lower the thresholds.
+///
+/// To compact early, a node verifies its newest snapshot, and removes the older one and the entries
+/// in between. If a new snapshot fits, it takes one and does so again. Until the disk or host is
+/// full, that needs a log that has an eighth of the state's size, or nears `group_log_bytes_max`.
+/// Members and watchers that lag then need a snapshot sooner. A transfer that was refused for lack
+/// of space is retried within three election timeouts once there is room.
+///
+/// A full member forwards writes, and rejects reads with `queue_full` if they need entries that it
+/// lacks. A full leader rejects writes with `transfer_in_progress` until it has handed over. A
+/// member that has lagged for long may use up its reserve when an election or a membership change
+/// needs it. Writes in flight that need an exhausted member wait until it has room.
+///
+/// While the members with room form a quorum, a full one gets no entries, not even deletions. It
+/// gets the leader's snapshot if all of these hold:
+///
+/// - The leader has compacted the entries that the member lacks. In an idle cluster, make that
+///   happen with two snapshots at the leader, and a write between them.
+/// - The snapshot is at least an eighth smaller than the member's own.
+/// - It takes at most half of the member's free space above a quarter of the reserve, or an eighth
+///   on a host.
 enum class disk_level : std::uint8_t {
     ample,      ///< also if the space is unknown
     tight,      ///< logs are compacted early

@@ -167,6 +167,11 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// snapshot, and compared after each load by a program of the same `snapshot_version` and release.
 /// Raise that version when you change how the digest is computed.
 ///
+/// Commands wait for the digest before each snapshot, and sessions are then not compared. A program
+/// with a new release compares no digests until the cluster is upgraded. The status has
+/// `not_compared` if `compares_states` is false, for snapshots of files without a digest, for a
+/// database that keeps no copy, and after the restart of one without `payload_bytes`.
+///
 /// `static constexpr std::uint32_t snapshot_version` names the form of the bytes that `save`
 /// writes; 0 if there is none. Raise it when they change. A snapshot of another version is refused,
 /// unless it is older and the machine has `void load(reader&, std::uint32_t version)`, too, which
@@ -255,6 +260,16 @@ concept deferring_machine = machines::takes_completion<M>;
 /// - Its snapshots may be folders of files (snapshot_files.hpp).
 /// - Replicas compare the results of `apply`, and report differences (doc/repair.md), unless it
 ///   declares `static constexpr bool compares_results = false`. Throw for an error of the store.
+///
+/// `node_status::result_difference` reports a difference until the members of the other sides are
+/// replaced, a restart applies those commands again with equal results, or every node that found it
+/// has restarted. A machine that continues from its store applies nothing again. These differences
+/// are not found:
+///
+/// - Those of a machine whose result is `void` or hides the error.
+/// - Those that a member applies while it lags by more than a million entries (4 MiB of checksums).
+/// - Those that a node will not apply again, if it crashes within a second of applying them, or
+///   restarts while it reaches no member that has their checksums.
 template <class M>
 concept in_place_machine = machines::loads_in_place<M>;
 

@@ -105,9 +105,18 @@ struct node_status {
     incarnation store;               ///< which store this node is; none before it is open
     cluster_id cluster;              ///< none if not bound yet
     std::string address;             ///< where others reach this node; empty before it listens
-    std::string text;          ///< the last thing worth telling: a refused peer, a repaired store
-    quorate::failure failure;  ///< why the node stopped by itself; empty otherwise
-    log_index configured_at;   ///< where the newest configuration stands in this node's log
+    std::string text;  ///< the last thing worth telling: a refused peer, a repaired store
+    /// Why the node stopped by itself; empty otherwise. These problems do not stop it:
+    ///
+    /// - A snapshot that cannot be saved, received or loaded is retried, and a damaged one is
+    ///   replaced. A leader hands over if its log or disk is full, or if three saves in a row fail
+    ///   for another reason.
+    /// - A file operation that lacks descriptors or memory is retried, except at the start.
+    /// - If a query, `admissible` or `frees_space` throws, only that call fails.
+    /// - If a peer sends invalid bytes, its connection is closed.
+    /// - If a disk or state machine hangs, the replica lags, and a leader hands over.
+    quorate::failure failure;
+    log_index configured_at;  ///< where the newest configuration stands in this node's log
     /// Who decides by it, and who only learns: "majority of (1,2,3), learners {4}".
     std::string configuration;
     std::vector<membership::member> members;  ///< of that configuration, with their addresses

@@ -95,6 +95,13 @@ struct client_options {
     /// The client moves to a restored or recovered copy of its cluster, once it finds that copy and
     /// not the cluster itself. It cannot tell a test copy from a real restore, so set this only if
     /// no test copy can be at its addresses. Otherwise it uses no other cluster than its first.
+    ///
+    /// It moves once the copy is ready at an address in `servers`, and the old cluster is at no
+    /// address. A group's client moves once no reachable host has the old group, so keep test
+    /// copies away from every host that it knows. Writes that were sent fail with
+    /// `outcome_unknown`, other calls continue, and `seen()` starts over with the new cluster ID.
+    /// The client never moves back, nor from one restore of a cluster to another. Its calls then
+    /// fail; create a new client.
     bool follows_restores = false;
 };
 

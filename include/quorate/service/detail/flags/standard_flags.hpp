@@ -38,8 +38,8 @@ namespace quorate::inline v1::service {
     make_start_mode(t.add("--join", "",
                           "waits to be added to a cluster, by the node that bootstraps it or by " +
                               names.tool +
-                              " add or replace. At later starts, omit --bootstrap and --join: the "
-                              "node then opens the data in --dir",
+                              " add or replace. At later starts, omit --bootstrap; --join may "
+                              "stay. The node then opens the data in --dir",
                           assign_to(o.mode, start_mode::join)));
     add_witness_flag(t, o);
     add_restore_flags(t, o, "FILE",
