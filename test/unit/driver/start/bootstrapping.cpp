@@ -124,6 +124,26 @@ BOOST_AUTO_TEST_CASE(a_node_begins_no_second_cluster) {
     BOOST_TEST((caller.first == encounter::goes_on));
 }
 
+// The founder has called, and a third node has joined it, before the founder's answer arrives.
+BOOST_AUTO_TEST_CASE(a_node_waits_for_the_cluster_of_a_caller_that_goes_first) {
+    using driver::cluster_of, driver::encounter;
+    driver::bootstrap_attempt<majority> attempt;
+    attempt.begin({members(3), majority::of(1, 2, 3)});
+    auto const call = [&](node_id id, incarnation store, cluster_id cluster, std::string list) {
+        peer_identity const peer{{id, store}, {1}, cluster, "there", {}, "", std::move(list)};
+        return attempt.meet({5, 5}, peer, {}).first;
+    };
+    incarnation const founder{2, 2};
+    // A founder that had its cluster before it called may have known this node with another disk.
+    BOOST_TEST((call({2}, founder, cluster_of(founder), attempt.text()) == encounter::goes_on));
+    BOOST_TEST((call({3}, {3, 3}, cluster_of(founder), "") == encounter::must_end));
+
+    BOOST_TEST((call({2}, founder, {}, attempt.text()) == encounter::goes_on));
+    BOOST_TEST((call({3}, {3, 3}, {}, attempt.text()) == encounter::goes_on));
+    BOOST_TEST((call({3}, {3, 3}, cluster_of(founder), "") == encounter::gives_way));
+    BOOST_TEST((call({3}, {3, 3}, {7, 7}, "") == encounter::must_end));
+}
+
 // The other one must hear it, too, before this one is gone.
 BOOST_AUTO_TEST_CASE(two_lists_end_both_nodes_and_neither_at_once) {
     driver::bootstrap_attempt<majority> attempt;

@@ -314,11 +314,20 @@ public:
                 : !plan_.is_automatic && (began || (!peer.cluster && peer.who.store < own));
         // A caller may be anybody, and would leave this node waiting for ever. The real one answers
         // at its address, too.
-        if (same_list && goes_first && peer.answered_at.empty()) return {encounter::goes_on, {}};
+        if (same_list && goes_first && peer.answered_at.empty()) {
+            if (!peer.cluster && (!first_caller_ || peer.who.store < *first_caller_))
+                first_caller_ = peer.who.store;
+            return {encounter::goes_on, {}};
+        }
         if (same_list && goes_first)
             return {
                 encounter::gives_way,
                 {errc::ok, name + " bootstraps the same cluster, so this node waits to be added"}};
+        // On a slow link, the caller can found the cluster before it has answered this node.
+        if (first_caller_ && peer.cluster == cluster_of(*first_caller_))
+            return {encounter::gives_way,
+                    {errc::ok, name + " has joined a node that bootstraps the same cluster, so "
+                                      "this node waits to be added"}};
         if (has_cluster)
             return {
                 encounter::must_end,
@@ -446,6 +455,8 @@ private:
     duration patience_{};
     instant listens_until_{};
     failure quarrel_;
+    /// The smallest store without a cluster that has called with the same list, and goes first.
+    std::optional<incarnation> first_caller_;
 };
 
 }  // namespace quorate::inline v1::driver
