@@ -44,6 +44,9 @@ add_library(quorate_flags INTERFACE)
 target_link_libraries(quorate_flags INTERFACE quorate::quorate)
 if(MSVC)  # also clang-cl
     target_compile_options(quorate_flags INTERFACE /W3 /utf-8 $<$<BOOL:${QUORATE_WERROR}>:/WX>)
+    # Our programs include internal headers, where the macro guard does not silence these warnings.
+    target_compile_options(quorate_flags INTERFACE
+        $<IF:$<CXX_COMPILER_ID:Clang>,-Wno-unknown-attributes,/wd5030>)
     target_compile_definitions(quorate_flags INTERFACE _CRT_SECURE_NO_WARNINGS)
 else()
     target_compile_options(quorate_flags INTERFACE -Wall -Wextra -Wpedantic -Wconversion -Wshadow

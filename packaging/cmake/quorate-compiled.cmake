@@ -125,7 +125,7 @@ quorate_add_compiled_part(rules HEADERS quorate/rules_src.hpp SEPARATE COMPILATI
 # a static library in their place would have to be in the export set of a parent project.
 quorate_add_library(boost_json OBJECT HEADERS boost/json/src.hpp)
 quorate_add_library(node_ports OBJECT HEADERS quorate/service/node_ports_src.hpp SEPARATE SERVICE)
-quorate_add_compiled_part(service HEADERS quorate/service/detail/host_ports_src.hpp
+quorate_add_compiled_part(service HEADERS quorate/service/host_ports_src.hpp
     OBJECTS node_ports boost_json SEPARATE SERVICE)
 set_property(TARGET quorate_boost_json quorate_node_ports quorate_service APPEND PROPERTY
     COMPILE_DEFINITIONS QUORATE_SEPARATE_COMPILATION BOOST_JSON_NO_LIB BOOST_CONTAINER_NO_LIB)

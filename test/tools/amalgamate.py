@@ -31,8 +31,8 @@ from repository import header_texts, headers_matching, reachable
 
 UMBRELLA = "quorate.hpp"
 # With one header, each file compiles the service layer.
-LEFT_OUT = set(headers_matching("service/*src.hpp service/detail/host_ports_src.hpp "
-                                "service/groups/src.hpp service/groups/tls_src.hpp"))
+LEFT_OUT = set(headers_matching("service/*src.hpp service/groups/src.hpp "
+                                "service/groups/tls_src.hpp"))
 # The text of these two surrounds each section, instead of each header.
 MACRO_GUARD = {header: re.sub(r"(?m)^(//.*)?\n", "", header_texts()[header])
                for header in (PUSH_HEADER, POP_HEADER)}
@@ -76,6 +76,8 @@ WRAPPERS = {
         "{}#ifdef QUORATE_SEPARATE_HOST\nextern template class quorate::driver::engine<\n"
         "    quorate::hosting::hosted_policies<quorate::default_policies>>;\n#endif\n",
 }
+WRAPPERS |= dict.fromkeys(headers_matching("threaded_node.hpp node/detail/context_thread.hpp"),
+                          "#ifndef BOOST_ASIO_DISABLE_THREADS\n{}#endif\n")
 # Users name these; they need no engine.
 NAMED = set(headers_matching("quorums/ analysis/ observers/ rule_policies.hpp"))
 EMPTY = re.compile(r"^#if.*\n(#else\n)?#endif\n", re.M)

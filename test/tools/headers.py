@@ -17,6 +17,7 @@ import sys
 import typing
 
 import names
+from macros import POP_HEADER, PUSH_HEADER
 from repository import INCLUDE, code_of, header_texts, reachable, report
 from structure import Ban, exempt_from
 
@@ -36,10 +37,12 @@ class Header(typing.NamedTuple):
 
 def read_headers() -> dict[str, Header]:
     direct, headers = {}, {}
-    for name, text in header_texts().items():
+    texts = {name: text for name, text in header_texts().items()
+             if name not in (PUSH_HEADER, POP_HEADER)}  # these two work only as a pair
+    for name, text in texts.items():
         always = BRANCH.sub("", text[text.index("#define QUORATE_"):text.rindex("#endif")])
         direct[name] = re.findall(r"^#include <([^>]+)>", always, re.M)
-    for name, text in header_texts().items():
+    for name, text in texts.items():
         includes = reachable(direct[name], lambda other: direct.get(other, []))
         headers[name] = Header(set(includes), set(re.findall(r"\w+", code_of(text))),
                                {full.split("::")[-1] for full in names.declared_in(name)})

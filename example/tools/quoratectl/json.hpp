@@ -66,7 +66,7 @@ inline std::string harmless_character(std::string_view c) {
     unsigned code = static_cast<unsigned char>(c.front()) & (c.size() == 3 ? 0x0FU : 0x7FU);
     if (c.size() == 2) code &= 0x1FU;
     for (char const next : c.substr(1)) code = code << 6U | (static_cast<unsigned>(next) & 0x3FU);
-    return "\\u" + quorate::codecs::hex_digits(code, 4);
+    return std::string{"\\u"}.append(quorate::codecs::hex_digits(code, 4));
 }
 
 /// The value as JSON in one line that is safe for a terminal, with its numbers as the server wrote

@@ -3,9 +3,6 @@
 #ifndef QUORATE_SERVICE_SRC_HPP
 #define QUORATE_SERVICE_SRC_HPP
 
-#include <quorate/detail/push.hpp>
-// Until pop.hpp, the macros of other libraries are hidden.
-
 /// The HTTP ports, their routes, the JSON mapping and a server's autopilot, for a program that
 /// compiles them once: it includes this header in one file, and defines QUORATE_SEPARATE_SERVICE in
 /// all. The CMake target `quorate::service` does that (doc/applications.md).
@@ -22,10 +19,7 @@
 /// In CMake, `quorate::service` and both `serve` targets share the object libraries
 /// `quorate_node_ports` and `quorate_boost_json`. If you set options on `quorate_service`, set them
 /// on these two as well.
-#include <quorate/service/detail/host_ports_src.hpp>
+#include <quorate/service/host_ports_src.hpp>
 #include <quorate/service/node_ports_src.hpp>
-
-// Restores the macros of other libraries.
-#include <quorate/detail/pop.hpp>
 
 #endif

@@ -158,7 +158,7 @@ private:
     std::set<std::size_t> damaged_;
 };
 
-/// Judges the nodes of a simulation by the laws of quorate/testing/laws; O1, O2, ... are the
+/// Judges the nodes of a simulation by the laws of testing/detail/laws; O1, O2, ... are the
 /// oracles of doc/contributing/simulation.md. This class says when each law is asked, and with
 /// which facts. The witness is told what a node stages, what its store has made durable, what it
 /// sends and what its machine applies. The first contradiction is kept, since later ones may only

@@ -54,7 +54,8 @@ inline bool spells_name(std::string_view segment, std::string_view name) {
     for (char const c : name) {
         auto const byte = static_cast<unsigned char>(c);
         if (segment.starts_with(c)) segment.remove_prefix(1);
-        else if (same_word(segment.substr(0, 3), "%" + codecs::hex_digits(byte, 2)))
+        else if (same_word(segment.substr(0, 3),
+                           std::string{"%"}.append(codecs::hex_digits(byte, 2))))
             segment.remove_prefix(3);
         else return false;
     }

@@ -18,7 +18,7 @@
 #include <string>
 #include <utility>
 
-/// `Engine` is a `hosting::host_engine`, as in admin/make_host_handle.hpp.
+/// `Engine` is a `hosting::host_engine`, as in make_host_handle.hpp.
 namespace quorate::inline v1::service {
 
 inline failure lack_of_group() {
