@@ -44,6 +44,25 @@ namespace quorate::inline v1 {
 /// Errors of all: not_running, no_configuration (the hosts have no catalog), request_invalid, and
 /// after twice `forward_timeout` no_leader, leader_not_ready or outcome_unknown. Cancellation
 /// (`terminal`, `partial`) ends the wait, but the request may still take effect.
+///
+/// The catalog's group is repaired like the others. In logs, its number is 18446744073709551614 or
+/// a little less. It records each group's number, UUID and wanted replicas, but not its members. It
+/// guarantees the following:
+/// - A group is created exactly once, also while a minority of its hosts is down or full.
+/// - A destruction finishes even on a host that returns a month later. The number is never used
+///   again, unless you restore that group.
+/// - A host deletes a replica with data only if its group was destroyed or replaced, or has
+///   committed a newer configuration without it, or to rebuild a stopped replica. A group that is
+///   only missing from the catalog is added to it. After a rebuild, the hosts' reports take
+///   precedence over the backup.
+/// - A replica with a damaged database counts as degraded, and is moved at once. If no host can
+///   take it, it is deleted and copied again, given two intact servers, a quorum without it, and
+///   room for a transfer.
+/// - A host with a list in `catalog_options::hosts` serves a restored group only after the catalog
+///   has adopted it. Hosts of two catalogs send no client to each other.
+///
+/// A replica that does not start because its initial state has changed is not deleted. It is moved
+/// after `dead_after` if another host can take it.
 template <class Policies>
 class catalog {
     using request = cataloging::request;

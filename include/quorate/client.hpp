@@ -71,6 +71,10 @@ namespace quorate::inline v1 {
 /// wrong_policies (the server has other types), wrong_cluster, and wrong_version or frame_corrupt
 /// (something else listens at the addresses). wrong_group: the servers are hosts, which need
 /// `for_group`.
+///
+/// An undefined reference with `if_undefined_link_quorate_client_or_client_src_hpp` means that the
+/// program lacks the library `quorate::client`, or the file that includes client_src.hpp. A client
+/// of a sharded service learns up to 512 hosts.
 template <class M>
 class client {
     static_assert(service::check_interface<M>());

@@ -30,6 +30,8 @@ namespace quorate::inline v1 {
 /// A server's certificate must be signed by a trusted authority, and name the host of the address
 /// that was dialled. Its common name counts only if it has no alternative names. Copies share what
 /// was read, and may be used from any thread.
+///
+/// The final dot of a name and the zone of an IPv6 address are ignored.
 struct client_tls : service::any_client_tls {
     enum class mode : std::uint8_t {
         unattended,  ///< the key must not be encrypted, nor readable by other users

@@ -48,6 +48,10 @@ namespace quorate::inline v1::codecs {
 inline constexpr std::uint8_t codec_version = 1;
 
 /// Precondition: `T` has no obstacle.
+///
+/// The encoding of a supported struct of the library depends neither on a program's releases nor on
+/// the fields that the library adds (`unencoded` and `field_of_0_3`). Such a field would be `T{}`
+/// after the struct has been sent or saved, so encoding a struct that has one does not compile.
 template <class T>
 consteval bool check_added_fields() {
 #ifndef QUORATE_OMIT_ADDED_FIELDS

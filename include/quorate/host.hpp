@@ -60,6 +60,25 @@ namespace quorate::inline v1 {
 /// up to four intervals for the next, unless more than half of `awake_groups_max` groups are awake.
 /// With three replicas, a write takes 8 messages in an idle group, and about 4 in a busy one. Each
 /// follower with readers adds 2.
+///
+/// The leader of an idle group sends one heartbeat per 60 election timeouts, and the hosts monitor
+/// each other instead. The group wakes when a call needs its leader, or when a link to a member
+/// breaks or returns. A lease expires meanwhile, so the next read consults a quorum. A waiting
+/// watch misses no write. Waiting watches and `at_least` reads keep no group awake.
+///
+/// When the process of a server ends, its groups with a witness become exposed at once, even idle
+/// ones. If its link is only silent, a write waits for about an election timeout. When it returns,
+/// they become protected without a call. `status().exposed` counts the exposed groups that this
+/// host leads, and the host logs one line for all of them, after an election timeout.
+///
+/// A replica without a snapshot does not start if its initial state has changed; the other groups
+/// keep working. A new replica with another initial state gets a snapshot. The change is not
+/// detected in a durable state machine, in a replica whose data has no record of that state
+/// (doc/upgrading.md), or together with a new `snapshot_version`.
+///
+/// A host whose disk hangs keeps its links down, which also cuts off the nodes of `transport_for`.
+/// Each hang doubles the time after which the disk counts as hung, until it is no longer slow. A
+/// cluster in which all disks are that slow therefore still commits.
 template <class Machine, class Policies>
 class host {
     using engine_type = hosting::host_engine<Policies>;

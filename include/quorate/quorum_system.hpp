@@ -127,6 +127,33 @@ concept quorum_rule =
     quorums::has_members<Q> && (quorums::symmetric_quorum_rule<Q> || quorums::split_quorum_rule<Q>);
 
 /// A rule that is a regular value: what a node may decide by, once it can be encoded, too.
+///
+/// In `encode` and `decode`, `number` is for IDs; writers and readers also take other fields. After
+/// a read past the end, the node rejects the value. A node checks each decoded system before it
+/// uses it, so `decode` should not call `lawful`: a value that does not decode blocks a recovery. A
+/// node refuses to store a value whose encoding does not decode to the same members and answers. A
+/// type needs no value with one member for a restore or a recovery, because one node votes alone
+/// while the cluster is pending.
+///
+/// A type may have these further functions:
+/// - `gates(question)` returns the rule for `question::commits` or `question::elects` as a tree of
+///   thresholds. The safety check needs it beyond 16 members. Without it, messages show the type's
+///   `std::string text() const`, or its name and members.
+/// - `static std::optional<Q> from_tree(threshold_tree const&)` converts a system that an operator
+///   gives as text.
+/// - `std::optional<Q> renamed(std::span<renaming const>) const` returns the same system in which
+///   each `to` replaces its `from`, with the same weight and position. All renamings apply at once.
+///   The autopilot refuses a result with other members, another lease or other quorums. Beyond 12
+///   members, it compares only a sample. To test that, call `quorate::renamed`
+///   (quorums/renaming.hpp).
+///
+/// At compile time, the safety check tries every subset of up to 12 members, or 8 for
+/// `threshold_tree` and your own types.
+///
+/// Each configuration records a digest of the answers of your type. A node, a raw node or a
+/// rehearsal whose code answers differently fails with wrong_quorum, even on an empty disk. An edit
+/// that changes no answer passes. Beyond 16 members, the digest covers the `gates` and a sample of
+/// the answers, so a differently built tree counts as an edit.
 template <class Q>
 concept quorum_system = std::regular<Q> && quorum_rule<Q>;
 

@@ -48,6 +48,28 @@ namespace quorate::inline v1 {
 ///
 /// Link `quorate::serve_groups`, or nothing: then this header compiles Boost.JSON, unless the macro
 /// QUORATE_SEPARATE_JSON says that the program gets it elsewhere.
+///
+/// With `--threads N`, each thread has its own log and links, but the host has one peer port,
+/// client port, status and set of metrics. The first thread gets half as many groups as each other
+/// one. If one thread's log fails, the whole host stops. A program with its own transport, or with
+/// `use_host`, refuses the flag. The limits apply as follows:
+/// - `--max-groups`, `--max-live-bytes`, `--disk-reserve`, the room for snapshots and the limits of
+///   the client port apply to the whole host. Simultaneous creations can exceed `--max-groups` by N
+///   - 1.
+/// - Each thread gets an equal part of `--max-snapshot-transfers`, `--log-slack` and
+///   `--check-rate`, rounded up.
+/// - `--max-awake-groups`, `--max-pending-writes`, `--wakes-per-second`, `--max-snapshot-jobs` and
+///   the queues of links apply to each thread.
+///
+/// A host refuses a directory with another number of threads, and names the right one. A new host
+/// with another number never becomes ready, and only its own log and status show why. Restart it
+/// with the right number and an empty directory. A program that lacks the flag refuses such a
+/// directory as too new, and such a peer for its "term policy".
+///
+/// Each thread needs up to four file descriptors for each other host. The process raises its limit
+/// of open files by 2,048 per thread, and keeps half of those for links unless you set
+/// `--maxclients`. For a durable state machine, it raises the limit to the hard limit, and keeps
+/// half for the databases and the links.
 template <class M, class Choice = serve_groups_policies, class Make>
 int serve_groups(int argc, char** argv, serve_groups_options<M, Choice> options, Make make) {
     static_assert(std::is_invocable_r_v<std::optional<M>, Make const&, replica_info const&>,

@@ -19,6 +19,32 @@ namespace quorate::inline v1 {
 /// The first marker is `release<2>`, and each further one has the next number, up to 128. A cluster
 /// is at that release once its level includes the marker. A marker is not a command: it has no
 /// `apply` and no route, and proposing it fails with command_not_decodable.
+///
+/// At its start, a node or host makes these checks of its types:
+/// - The types of the enabled commands, and the order of their names, fields and enumerators, must
+///   match the files `command_types` and `type_names`, and those of the peers.
+/// - With sessions, even if none is open, the member type `result` must match the file
+///   `result_types`.
+/// - The types of a state that is saved automatically must match its snapshot. Transfers, restores
+///   and rehearsals check that too.
+/// - Each logged command that is not yet applied must decode. Otherwise the error is
+///   command_not_decodable, and on a host only that replica fails. The other checks fail with
+///   wrong_policies.
+///
+/// The checks allow new names, appended alternatives and enumerators, and the fields of a release
+/// that is not yet enabled. If `command` is a variant, they also allow wrapping the state machine
+/// in `sessions`.
+///
+/// A host has one of each file for all its groups. A failed write of a file is logged and retried.
+/// The files are not written if neither store has a `directory`, or with a custom file policy.
+/// Without `command_types`, a node ignores `type_names`, and only decodes the newest logged command
+/// of each alternative. That misses the other alternatives, and changes that still decode.
+///
+/// The following changes are detected only if the state then fails to load, which misses changes
+/// such as `int32_t` to `uint32_t`:
+/// - a change to the state before a snapshot has recorded its types. Types whose record would
+///   exceed 128 KiB are never recorded;
+/// - a changed result type in the sessions of a backup, or without `result_types`.
 template <unsigned Number>
 struct release {
     static_assert(2 <= Number && Number <= 128,
@@ -41,6 +67,14 @@ struct release {
 /// Commands and queries wait meanwhile. After three election timeouts, the leader may transfer its
 /// leadership to a member that has finished. A forwarded write that waits longer than
 /// `forward_timeout` fails with outcome_unknown.
+///
+/// The `{}` lets existing code omit the field without a warning. C++ cannot use it until the
+/// enclosing class is complete, so define the struct outside a state machine that holds it in a
+/// `std::optional` or `std::variant`. A field without its `release` does not compile.
+///
+/// A watch completes if the upgrade changes the answer that its client gets. A C++ client that uses
+/// new commands or fields has the same `release` and fields as the server, and declares the `apply`
+/// of each new command.
 template <unsigned Release, class T>
 class since {
     static_assert(2 <= Release && Release <= 128,

@@ -15,6 +15,11 @@ namespace quorate::inline v1 {
 /// `encode` and `decode`. The name is empty if the port needs no credentials. In a `since<N,
 /// user>`, it is also empty until the server that takes the request has learned of the upgrade to
 /// release N. An empty name must therefore grant nothing.
+///
+/// That holds even if the command is applied after the upgrade. The name is also empty if a program
+/// proposes the command directly without setting it. The server sets the name before it calls
+/// `needs` and `admissible`, and the log stores it. Queries, answers and results cannot have such a
+/// field; return a name as a `std::string`.
 struct user {
     std::string name;
     friend bool operator==(user const&, user const&) = default;

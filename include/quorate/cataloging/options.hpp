@@ -56,6 +56,15 @@ namespace quorate::inline v1 {
 /// - A host that does not measure its disk reports no sizes. It takes replicas of any size while
 ///   its disk is `ample` and it is below three quarters of `live_bytes_max`. It gives them away
 ///   when it has been full for `dead_after`.
+///
+/// Placement does not count requests. A group that cannot leave a host that keeps crashing prefers
+/// another leader, unless you have set priorities. A host's new peer address is stored in its
+/// groups after `stable_after`; until then, the other hosts know it only in memory. A pause lasts
+/// across restarts. The catalog's leader logs the reason for each move.
+///
+/// If no server is free, a witness that other groups use replaces a dead server for good:
+/// automatically if that server never had the replica, and otherwise after `quoratectl gone`. For
+/// an unused witness, also run `quoratectl replicas GROUPS 2`, and then the same with 3.
 struct catalog_options {
     /// The hosts that create the catalog at their first start, and at which a new host asks for it.
     /// Only `id`, `address` and `witness` count. Empty: the host works without a catalog until it

@@ -37,6 +37,8 @@ struct group_options {
     std::uint64_t proposal_bytes_max = 64U << 20U;
     std::uint64_t entry_bytes_max = 1U << 20U;
     std::uint32_t reads_max = 65536;
+    /// Each replica keeps two snapshots, and two snapshot intervals of log, each about as large as
+    /// the state. With `sync_commits`, it keeps no snapshot, and this is the size of an interval.
     std::uint64_t snapshot_log_bytes = 64U << 10U;
     std::uint64_t snapshot_bytes_per_second = 64U << 20U;
     duration forward_timeout = std::chrono::seconds{5};
@@ -111,10 +113,12 @@ struct host_options {
     /// Snapshots that the host sends at a time, for all groups together. At least 1.
     std::uint32_t snapshot_transfers_max = 8;
     /// The shared log is cleaned while it exceeds three times its live bytes by this many bytes.
+    /// The files take up to 48 MiB more for each thread.
     std::uint64_t log_slack_bytes = 64U << 20U;
     /// Bounds the log of one group. A snapshot is taken at least after each quarter of it, whatever
     /// the size of the state. While it is reached, writes to the group fail with queue_full. Raise
     /// it for large states, to save them less often. At least `node.entry_bytes_max`.
+    /// A follower whose log exceeds it by half takes no entries until it has compacted the log.
     std::uint64_t group_log_bytes_max = 256U << 20U;
     /// A state of up to this many bytes stays in memory, and goes to the shared log when its
     /// group's log is compacted. After a restart, newer small snapshots are gone, and the log is
@@ -130,6 +134,8 @@ struct host_options {
     /// is queued until `freeze` returns, or `save` if it has no `freeze`. The reset of new fields
     /// in an upgrade waits in the same queue. A leader whose log stays at its limit for three
     /// election timeouts, without saving anything, transfers its leadership.
+    /// The host logs the group of a save or load that hangs. Each one doubles the ten election
+    /// timeouts for the next. If no thread is left for the log, the disk counts as hung.
     std::uint32_t snapshot_jobs_max = 1;
     /// Bytes that stay free on the disk, besides room for the four largest snapshots; at most a
     /// quarter of the disk. With less, the host takes no replica, and its replicas behave as nodes

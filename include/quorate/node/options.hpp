@@ -140,6 +140,22 @@ struct node_options {
     /// only constructs its state machine, and never leads. Writes, reads, watches and backups fail
     /// with not_leader. A store keeps the role with which it was created: with the other value
     /// here, the start fails with store_foreign. `async_bootstrap` checks its list, and then joins.
+    ///
+    /// A membership change fails with configuration_invalid, even with `force`, if a member's
+    /// directory has another role than its `witness` says, if a witness has a `priority` above 0,
+    /// or if the other voters could not commit and elect without the witnesses. A new role needs a
+    /// new `store`. A witness refuses a restore, a salvage and a rehearsal. The functions that
+    /// recover a lost quorum refuse it too, but report where its log ends.
+    ///
+    /// Normally, the leader sends a witness only committed entries, with each heartbeat or in
+    /// batches of 256. If the servers cannot commit alone, it also sends the entries that the
+    /// witness's acknowledgement would commit. That begins at once if a server's process is gone or
+    /// its disk is full, and after an election timeout if it is silent or slow. Just after an
+    /// election, a failure or a recovery, the leader may be unable to name the servers that hold
+    /// the newest writes, and then counts only on itself. See `membership_report::exposed_for`.
+    ///
+    /// With `--witness`, a service uses log segments of 1 MiB, and compacts its log after a 32nd of
+    /// `--snapshot-log`.
     bool witness = false;
     /// Names the node whose state machine has the data with which a new cluster begins
     /// (doc/existing_programs.md). Give all nodes the same value at every start. The named node

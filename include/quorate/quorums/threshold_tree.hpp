@@ -127,6 +127,12 @@ public:
     }
     /// The text form, which `parse` reads back as a system with the same answers. It has the gates
     /// of this tree, except that a weighted rule from `rule_of` is printed with its weights.
+    ///
+    /// A function's answers are printed with small weights: a majority of four voters in which node
+    /// 1 counts twice is `3 of (1:2, 2, 3, 4)`. No weights are used if plain thresholds name each
+    /// voter once, or if two thresholds say what would take large weights. The value of `rule_of`
+    /// has no weights, so a text with weights parses to a value that has the same answers, but does
+    /// not compare equal.
     template <class Names = letter_names>
     std::string text(Names const& names = {}) const {
         auto const print = [&](gate_tree const& tree) {

@@ -2,7 +2,7 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 
 // A server that adds what a program can add to serve: a flag, a machine with a setting, a limit,
-// and a command that only the program itself proposes. doc/serve.md shows parts of it.
+// and a command that only the program itself proposes. doc/serve.md links to it.
 #include <boost/asio/detached.hpp>
 #include <cstdint>
 #include <quorate/admission.hpp>

@@ -41,6 +41,8 @@ struct serve_options {
     /// The quorum system for the members of `--bootstrap`, and for the only member after
     /// `--restore` of a backup with one voter. By default a majority, or the type's `of(members)`.
     /// Without a `rule`, `quoratectl rule` calls it too, and reports an exception.
+    /// It also receives the members of `--found`, and never the spares. A restore or a recovery
+    /// calls it with one member, and ignores an exception or a system with other members.
     std::function<quorum_of<policies>(std::vector<first_member> const&)> first_quorum{};
     /// Changes what the flags have set, before the node and its port are made.
     std::function<void(node_options<policies>&, server_options&)> configure{};

@@ -26,6 +26,18 @@ namespace quorate::inline v1 {
 /// The functions are those of `rule_of`, and are copied. They are called at any time until `serve`
 /// returns, on the thread that has called it, and must depend only on their argument. If one
 /// throws, the rule has no value for those voters, and the server continues.
+///
+/// The stored system is provisional if the cluster was upgraded while it used a majority in place
+/// of the rule. The cluster then gets the rule as soon as its voters allow that, and each server
+/// logs a warning until then. If your own quorum type has only one form of a majority, that counts
+/// as provisional while the rule has no value for the voters.
+///
+/// If the rule has no value for a `--bootstrap` list of several voters, the server refuses to
+/// start, unless its `--zone` could help. A rule about zones has no value for two zones that differ
+/// only in case.
+///
+/// A program with a rule still links `quorate::serve`. An embedded node takes the same rule, which
+/// its `server` or `admin_server` applies too.
 class voting_rule {
 public:
     voting_rule() = default;
