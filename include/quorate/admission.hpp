@@ -24,6 +24,9 @@ namespace quorate::inline v1 {
 ///     }
 ///
 /// Only a reason allocates memory.
+///
+/// The caller finds the reason in `message_of`, or in the field `text` over HTTP, unless the leader
+/// refuses what a follower has admitted.
 class admission {
 public:
     static constexpr std::size_t reason_bytes_max = 256;

@@ -69,6 +69,15 @@ consteval bool check_added_fields() {
 namespace quorate::inline v1 {
 
 /// Can T be encoded and decoded?
+///
+/// The unit and the clock of a time point are part of its type; nodes distinguish custom clocks
+/// only by their `static constexpr std::string_view name`. A saved state may hold an enum's zero
+/// value even if `is_known` rejects it, because an absent field has that value. Decoding never
+/// crashes, and allocates only in proportion to its input.
+///
+/// A node checks that each command decodes before it appends or forwards it. That costs one
+/// decoding if the command has a hook or a comparator with state. Otherwise it takes at most one
+/// comparison for each enum, variant and key.
 template <class T>
 concept codable = codecs::obstacle_to<T>() == codecs::obstacle::none;
 

@@ -36,6 +36,19 @@ namespace quorate::inline v1 {
 ///   std::bad_alloc or what a hook's `encode` throws. A call for one element then has no effect.
 /// - `clear` also invalidates `end()`.
 /// - `Less` has no state. There are no allocators or node handles, and maps have no order.
+///
+/// Each element needs one more pointer. During a save, an insertion or erasure also copies the
+/// preceding element. A machine's `freeze` replaces the background save. Commands still wait in
+/// these cases:
+///
+/// - Other data of the state, including `deadlines`, is encoded into memory first. If an element is
+///   a large map, make it a `cow_map` too.
+/// - If the machine has its own `save`, or a map is inside a type with `encode`, they wait unless
+///   the machine declares `static constexpr bool saves_cow_maps = true`, and writes each map with
+///   `out(map)`.
+/// - If a key or value has its own `encode`, they wait for that map unless the type declares
+///   `static constexpr bool is_self_contained = true`. Its `encode` then runs on another thread,
+///   and may read only data that the value alone owns and no const function changes.
 template <class Key, class T, class Less = std::less<Key>>
 class cow_map {
     static_assert(std::is_empty_v<Less>,

@@ -44,6 +44,14 @@ consteval bool check_json() {
 }
 
 /// Formats a value as one line of UTF-8 JSON, without a trailing newline.
+///
+/// An alternative of a variant that is no class or enum has one of these names:
+///
+/// - Basic types are `bool`, `int8` to `uint64`, `float`, `double`, `string` and `bytes`.
+/// - Durations use their unit (`nanoseconds` to `days`), or else `duration`. Time points use
+///   `time_point`.
+/// - Containers combine `list`, `array`, `set`, `map`, `tuple`, `optional` or `variant` with their
+///   element types: `map_of_string_and_list_of_double`.
 template <class T>
 std::string to_json(T const& value, json_integers integers = json_integers::numbers) {
     static_assert(check_json<T>());
@@ -57,6 +65,10 @@ std::string to_json(T const& value, json_integers integers = json_integers::numb
 ///
 /// Errors: request_invalid, or request_too_large beyond `limits`. The failure's text is one line
 /// of UTF-8 that names the field and what was expected.
+///
+/// The text may begin with a byte order mark. As a key or an element of a set, a NaN counts as a
+/// duplicate of any number. `limits` apply before memory is allocated; lower them if you parse for
+/// many clients.
 template <class T>
 [[nodiscard]] failure from_json(std::string_view text, T& value, json_limits const& limits = {}) {
     static_assert(check_json<T>());
@@ -70,6 +82,15 @@ template <class T>
 }
 
 /// Returns a JSON Schema (2020-12) of the texts that `from_json` accepts or `to_json` writes.
+///
+/// Pass `json_schema_for::output` or `output_text_integers` for the latter. Output schemas allow
+/// unknown fields in structs, because a later release may add some. Input that matches its schema
+/// is still rejected if it exceeds a limit or contains:
+///
+/// - a duplicate field, key or set element, such as `1` and `"1"`;
+/// - an unpaired surrogate;
+/// - bytes that a custom decoder rejects;
+/// - a value that `is_known` rejects, if the enum is wider than 16 bits.
 template <class T>
 std::string json_schema(json_schema_for use = json_schema_for::input) {
     static_assert(check_json<T>());

@@ -60,6 +60,13 @@ namespace quorate::inline v1 {
 ///     std::string restore_snapshot(log_index index);
 ///     // The records before this key may be deleted, at any time and in any order.
 ///     void discard_before(std::uint64_t key);
+///
+/// A message may also be misdelivered, and reordering causes resends. `to` can be the node's own ID
+/// after that member was replaced. With the default options, a message or record is smaller than 2
+/// MiB. An empty header from `restore_snapshot` stops the node.
+///
+/// One `load` runs at a time. If each takes 5 ms and a record has one command, a member catches up
+/// at 12,800 commands per second; under more load, it needs a snapshot.
 template <class Io>
 concept raw_io = raw::sends<Io> && raw::stores<Io> && raw::loads<Io> && raw::applies<Io> &&
                  raw::completes<Io> && (raw::with_snapshots<Io> || raw::without_snapshots<Io>);
@@ -74,6 +81,9 @@ concept raw_io = raw::sends<Io> && raw::stores<Io> && raw::loads<Io> && raw::app
 /// A *request* takes a tag of the caller's choice. If it returns an error, it was rejected and is
 /// over. Otherwise `flush` calls `completed` with that tag exactly once, unless the node is
 /// destroyed first. Each request can be rejected with `queue_full` or `not_running`.
+///
+/// Within 20 election timeouts after a burst, a node frees its spare buffers, down to 16 MiB for
+/// the process.
 template <class Quorum = majority, term_policy Terms = sequential_terms>
 class raw_node {
     static_assert(check_quorum_system<Quorum>());

@@ -55,6 +55,10 @@ namespace quorate::inline v1 {
 ///
 /// Only names and contents are kept, no permissions or times. The folder of a durable machine may
 /// contain its position. States are compared only if the machine has `state_digest`.
+///
+/// A receiver needs room for the snapshot and the unpacked folder beside its old store. Keep free
+/// space for a whole snapshot even with shared files, and raise `check_bytes_per_second` for a
+/// large store. An upgrade does not reset new fields in files (doc/changing_a_service.md).
 template <class M>
 concept file_saving_machine =
     in_place_machine<M> && requires(M& m, M const& c, std::filesystem::path const& folder) {

@@ -116,6 +116,15 @@ namespace quorate::inline v1 {
 /// not enlarge its state, such as deletions, by `static bool frees_space(command const&)`, which
 /// must depend on the command alone. It may also be overloaded for just those alternatives of a
 /// variant; one "yes" suffices. Only the leader asks it, and only while it rejects writes.
+///
+/// A machine with `result` may have one `apply` for each command, which returns one of these:
+///
+/// - `result`, one of its alternatives, or a std::variant of some. The bytes and the JSON are those
+///   of `result`; only the C++ type and the OpenAPI schema are narrower.
+/// - Any other type, including void, if the command follows a `release<N>` marker.
+///
+/// With one `apply` for the whole command, no `apply` for a single alternative is called. Markers
+/// and `since` work in that form too; its std::visit must compile for a marker, but never gets one.
 template <class M>
 concept state_machine =
     std::movable<M> && requires { typename M::command; } &&
@@ -190,6 +199,9 @@ concept placing_machine = requires(M& m, typename M::command command, entry_plac
 /// automatically, the default is 64 MiB if it has a hook, or a map or set whose order depends on
 /// your code or on floating-point numbers; otherwise only an invalid value causes a trial. A
 /// durable machine gets no trial, nor one that declares a limit of 0.
+///
+/// An aggregate can drop a `save` and `load` that write exactly its fields in order; the stored
+/// bytes stay the same.
 template <class M>
 concept snapshottable_machine = requires(M& m, M const& c, writer& out, reader& in) {
     { c.save(out) } -> std::same_as<void>;
@@ -242,6 +254,13 @@ concept batching_machine =
 ///
 /// A node that stops waits for that call for one election timeout. After that, the machine lives
 /// until the call, which may destroy it; so it must not own the thread that calls. Not on hosts.
+///
+/// If the call is overdue, the node warns, its status shows `behind`, and a leader hands over. With
+/// sessions, each batch has one command. With time, the machine needs `use_time`.
+///
+/// Only `apply` is deferred. A durable machine's `commit` follows the call on the machine's
+/// executor, and may also come without an `apply`. If your transactions belong to one thread, let
+/// `commit` and `load` wait for that thread, and set `node_options::machine`.
 template <class M>
 concept deferring_machine = machines::takes_completion<M>;
 
@@ -270,6 +289,18 @@ concept deferring_machine = machines::takes_completion<M>;
 /// - Those that a member applies while it lags by more than a million entries (4 MiB of checksums).
 /// - Those that a node will not apply again, if it crashes within a second of applying them, or
 ///   restarts while it reaches no member that has their checksums.
+///
+/// Sessions, releases, time and backups work as usual. The node also opens its log on
+/// `node_options::machine`, so that executor must run while you wait for the start or the stop. A
+/// start that fails for its port or its options leaves the store alone. A rehearsal or a salvage
+/// refuses a store that has data.
+///
+/// The node records each run in its file `last_run`, so a program may switch between the plain, the
+/// durable and the resuming form. The node loads a snapshot if the store was deleted, or if the
+/// last run was not recorded. If the store was replaced by one with data but no position, a durable
+/// machine fails with store_foreign, and the other forms overwrite it. A durable machine that has
+/// no snapshot and has failed within a batch starts again only in a new process. `has_data` and
+/// `state_digest` must leave the position out too.
 template <class M>
 concept in_place_machine = machines::loads_in_place<M>;
 
@@ -287,6 +318,15 @@ concept in_place_machine = machines::loads_in_place<M>;
 /// The token is not part of the state: `save`, `has_data` and `state_digest` must leave it out, but
 /// a snapshot of files may have it. All of the state must be in the store. The node keeps the
 /// sessions and the time in its directory, and so needs one.
+///
+/// A start continues only with the same `snapshot_version` and release, and up to 15 MiB of
+/// sessions. If the store syncs every write, `sync_with_token` needs only one write. Otherwise:
+///
+/// - SQLite, with `journal_mode=WAL` and `synchronous=NORMAL`: set `synchronous=FULL`, and write
+///   the token.
+/// - RocksDB: `Flush` all column families, and then `Put` the token with `sync`.
+/// - LevelDB: `fsync` the directory and each `*.log` file that still exists, and then `Put` the
+///   token with `sync`. That `Put` alone syncs only the newest log.
 template <class M>
 concept resuming_machine =
     in_place_machine<M> && requires(M& m, M const& c, std::string const& token) {
@@ -327,6 +367,25 @@ struct machine_position {
 /// A state that this node's log does not reach is not used: the newest snapshot takes its place. So
 /// is every state that a crash left behind while one took the place of another
 /// (doc/state_machines.md).
+///
+/// To run in `sessions<M>`, it has two more members. You can add them to an existing database, and
+/// then raise the level (doc/upgrading.md).
+///
+/// - `void put_session_record(std::uint32_t key, bytes_view value)` inserts or replaces a record in
+///   the current transaction.
+/// - `std::vector<std::byte> session_record(std::uint32_t key) const` returns it, or no bytes.
+///
+/// Each `commit` writes one record per changed session, of about 100 bytes, or up to 256 KiB more
+/// with pipelined writes. Do not modify the records, write them in `save`, or keep them in
+/// `fresh()`.
+///
+/// With RocksDB's `disableWAL`, a killed process loses the commits in the write buffers, and the
+/// next start applies them again; `write_buffer_size` bounds that work. Close the database at a
+/// stop, which flushes the buffers.
+///
+/// A host destroys the machine on its disk executor whenever the replica stops. It deletes only
+/// `replica_info::directory`. A database elsewhere is yours to delete, which does not work with a
+/// catalog, because that drops replicas at any time.
 template <class M>
 concept durable_machine = requires(M& m, M const& c, machine_position const& p) {
     { m.commit(p) } -> std::same_as<void>;
@@ -346,6 +405,17 @@ concept durable_machine = requires(M& m, M const& c, machine_position const& p) 
 /// one that was committed after the call, even if a `fresh()` machine was committed before the
 /// call. It runs on the disk executor, after the first commit, and while further commands are
 /// applied and committed. If it throws, the replica stops.
+///
+/// Disk space is reserved by the returned size, and the autopilot paces its moves by it. Compressed
+/// files may not show that size. A node calls the function after each `snapshot_log_bytes` of log.
+/// A host calls it after each `--group-snapshot-log`, and when space is short; the replica also
+/// stops if its directory cannot be synced.
+///
+/// A single node that leads keeps entries for a silent member until they outgrow both the database
+/// and four of those intervals. A host keeps them up to three quarters of `--max-live-bytes` or of
+/// `--max-group-log`. After that, the member needs a copy of the whole group. While that copy makes
+/// progress, its entries stay up to `--max-group-log`, and can fill the host, so that writes fail
+/// with host_full.
 template <class M>
 concept syncing_machine = durable_machine<M> && requires(M const& m) {
     { m.sync_commits() } -> std::same_as<std::uint64_t>;
@@ -359,6 +429,9 @@ concept syncing_machine = durable_machine<M> && requires(M const& m) {
 ///
 /// A damaged node keeps running, but hands over its leadership and begins no snapshot. An autopilot
 /// replaces it. A function that cannot read what it needs must still throw.
+///
+/// The node does not store the report, so after a restart the machine must remember the damage or
+/// find it again.
 template <class M>
 concept damage_reporting_machine = requires(M const& m) {
     { m.storage_damage() } -> std::same_as<std::string>;

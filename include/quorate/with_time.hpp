@@ -58,6 +58,20 @@ namespace quorate::inline v1 {
 /// If a due `next_deadline()` stays the same for ten election timeouts, the leader logs a warning,
 /// and stamps only once per election timeout. Each stamp counts as a millisecond at most, so by
 /// default that takes 10,000 calls of `on_deadline`.
+///
+/// A stamp has 10 bytes of payload. Without a deadline, an idle service writes nothing. A deadline
+/// that a command sets to `at.now` fires at the next stamp. A stamp that fires nothing evaluates no
+/// watch.
+///
+/// A new leader continues the time. Unless it has restarted since the last stamp, it loses only the
+/// election, and at most a heartbeat interval before it. A server that restarts or loads a snapshot
+/// continues from the last stamp, and a leader writes no stamp while it applies its log after a
+/// restart. A log that does not commit counts as about one election timeout.
+///
+/// A server asks the leader for its estimate of the time, so that is not below the time of any
+/// acknowledged write. After all servers have crashed, a countdown of less than a minute can start
+/// over. Without a clock, the time's route answers 404, and a client's `async_time` fails with
+/// request_invalid.
 struct with_time {
     cluster_time now{};
     friend constexpr bool operator==(with_time, with_time) = default;

@@ -83,7 +83,7 @@ not make the header supported. With `using namespace quorate;`, a new name can c
 yours; qualify yours, or remove the directive.
 
 **Stored data keeps opening.** Whatever any release has stored opens whole, either unchanged or by a
-tested migration. Some old data needs [a step](upgrading.md#opening-data-of-earlier-releases) in
+tested migration. Some old data needs [a step](changelog.md#opening-data-of-earlier-releases) in
 your program.
 
 **Servers of the last release upgrade one at a time**, at any level, and can roll back until you run

@@ -67,6 +67,10 @@
 ///
 /// **A database outside the directory**, such as a remote one, must itself refuse a second opener.
 /// A restore needs it to be empty. Do not use `--rehearse`, which would open the original.
+///
+/// **Hints.** After a kill, rows that `scan` shows may be only in the page cache; syncing each
+/// commit makes them durable too. A batch may have no erases or no puts. If a database has a fixed
+/// size, as LMDB does, choose that of the disk. A host of many groups cannot use this store.
 namespace quorate::inline v1 {
 
 /// One atomic, durable change of a database. No key is put twice, or both erased and put, so its

@@ -29,6 +29,39 @@
 /// file which succeeded; names that `open(create)`, `rename` or `remove` changed before the call of
 /// a `sync_directory` which succeeded. Of everything later any subset of sectors and names may
 /// survive. `write` and `sync` must not allocate memory: clients wait while they run.
+///
+/// **Encryption.** A policy may encrypt in `write` and decrypt in `read` (doc/own_policies.md). The
+/// log overwrites zeros, and renames and reuses files, so a stream cipher that is keyed by the file
+/// offset is not safe. The library cannot tell whether a policy `F` encrypts. So it refuses each
+/// program that might encrypt only the log or only the snapshots, before it writes anything:
+///
+/// - Only the log has `F`: give the snapshots `F` and the key. Opening them converts plain ones.
+/// - The two values of `F` differ: if the log has the key, give it to `snapshots.files`, and put
+///   the previous value into `snapshots.former_files`.
+/// - `F` has members that cannot be compared as bytes: give `F` itself an `operator==`. That of a
+///   base class does not count.
+/// - Only the snapshots have `F` or the key: declare `separate_file_policies`, or replace each
+///   member with one that has both in both stores.
+/// - A host's `snapshot_store` has a policy that its log lacks: delete `snapshot_store` from its
+///   policies. To encrypt a log, replace the host.
+///
+/// Declare `static constexpr bool separate_file_policies = true` in the node's policies if `F` does
+/// not encrypt, if the stores have a key each, or if one is a custom store that encrypts by itself.
+/// A store in memory needs no declaration.
+///
+/// A conversion needs room for one more snapshot, and replaces a file only after it has read the
+/// copy. If it fails, or if the key reads none of the snapshots, the start fails and the files
+/// stay.
+///
+/// Encryption has these limits:
+///
+/// - A wrong key for the log is reported as damage. Check the key before you start the node.
+/// - A node accepts a plain snapshot, so `F` does not protect against somebody who can write to the
+///   directory. The disk may also keep the blocks of a converted file.
+/// - The policy does not cover backups, which include the result of a salvage, or the files of the
+///   state machine, which include its `staging_directory`.
+/// - If both stores are your own and have no file policy, the node's records of its types, rule and
+///   identity are plain files. They hold no commands or results.
 namespace quorate::inline v1::log_stores {
 
 class posix_files;

@@ -35,6 +35,11 @@ struct confirm_after {
 /// It has the commands, not their effects. To keep a copy of the state, apply them to a machine of
 /// the same type that began with the state that was read. Otherwise the copy would include writes
 /// that the machine rejects or deduplicates.
+///
+/// With sessions, a retried write can appear twice, so let the copy be a `sessions<M>`, which skips
+/// duplicates. Otherwise use an `adapted<M>`. If `M` has markers or `use_level`, call
+/// `copy.use_level(c.level)` before each command, so that the copy is upgraded when the cluster is.
+/// To copy a timed machine, run a `node<adapted<M>>` and copy the adapter, which includes the time.
 template <class Machine>
 struct changes {
     log_position upto;  ///< pass it to the next call, even if there is no command

@@ -92,9 +92,20 @@ struct node_options {
     /// cut to the one before. So the disk holds about twice as much of the log, and three snapshots
     /// while one is made. Too small: the disk is busy with snapshots. Too large: a long start, and
     /// a long log.
+    ///
+    /// A node that is still saving skips a snapshot. Rare writes fill the log mostly with overhead,
+    /// so a node also saves once its log on disk has grown by 1.25 times that interval, not
+    /// counting padding. A failed save is retried after 1 to 64 seconds. On a host, the interval is
+    /// at most a quarter of `group_log_bytes_max`. On ext4, XFS and Btrfs, commands do not wait for
+    /// the sync of a snapshot's last 256 MiB.
     std::uint64_t snapshot_log_bytes = 64U << 20U;
     /// Bytes of snapshots that this node sends in a second, to all members together; 0: as many as
     /// it can. Too few: a new member never catches up. Too many: writes wait for the network.
+    ///
+    /// A snapshot travels on a separate connection. Each chunk of 256 KiB must arrive within three
+    /// election timeouts. The receiver asks for 1 MiB ahead, and on a long link for up to 8 MiB.
+    /// TCP's buffers also limit the rate: by default, Linux sends up to 4 MiB per round trip
+    /// (`net.ipv4.tcp_wmem`).
     std::uint64_t snapshot_bytes_per_second = 64U << 20U;
     /// Members that receive a snapshot from this node at a time; the others wait for their turn. At
     /// least 1. Too few: they wait for one that is slow. Too many: each gets a small part of those
@@ -162,6 +173,25 @@ struct node_options {
     /// must be a first voter that is no witness, and only it bootstraps: at the others
     /// `async_bootstrap` joins. A node that already has a log ignores it. None: all machines must
     /// begin with the same state.
+    ///
+    /// The observer `observers::log<>` shows each step of an import. The data moves at
+    /// `snapshot_bytes_per_second`. Unless the machine has `has_data`, the other nodes must save
+    /// only zeros, and the importer other bytes than a fresh machine.
+    ///
+    /// Without an import, a node compares its initial state with the cluster's, and erases nothing:
+    ///
+    /// - If the sizes clearly differ, it stops.
+    /// - If its state has changed since its first start, and it has no snapshot, no `state_digest`
+    ///   and no `compares_states = false`, it stops. Take a snapshot with the earlier program.
+    /// - If the states are saved field by field and differ, a new member waits for a snapshot,
+    ///   which the leader takes. Any other member stops unless it has one.
+    /// - If they differ in another way, a later member asks for a snapshot. A first member only
+    ///   warns, because `save` may write equal states differently.
+    /// - If they cannot be compared, as when the cluster began with another `snapshot_version`, a
+    ///   later member asks for a snapshot, unless it saves only zeros.
+    ///
+    /// If the leader cannot take a snapshot, a member that has only asked for one applies the log
+    /// instead.
     node_id import_from{};
     /// The cluster's state may replace data that this node's machine has before it joins, also a
     /// database from another log. Otherwise such a node stops with store_foreign.

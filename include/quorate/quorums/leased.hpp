@@ -42,6 +42,14 @@ namespace quorate::inline v1 {
 ///
 /// This relies on clocks: none may run 10 % too fast or too slow, or stop while the host is
 /// suspended. So the node needs a clock that counts suspended time, such as `clocks::boottime`.
+///
+/// The lease also covers reads that followers forward. The first write after the whole cluster
+/// restarts waits for it too. For a lease above 4 s, raise `forward_timeout`. A cluster that serves
+/// only reads needs two small log syncs per lease period.
+///
+/// To add a lease to a running cluster, migrate to the type `one_of<majority, leased<majority>>`
+/// (doc/quorums.md), and set a leased system. In your next release, use `leased<majority>` alone,
+/// so that nobody drops the lease by setting a plain `majority`.
 template <encodable_quorum Rule>
 class leased : public quorums::composed_name<quorums::leased_head, Rule> {
     static_assert(!quorums::lease_holder<Rule>, "leased: the inner system already has a lease");

@@ -27,6 +27,16 @@ namespace quorate::inline v1::sim {
 ///         using workload = my_workload;
 ///     };
 ///     auto report = quorate::sim::basic_simulation<my_subject>{seed}.run();
+///
+/// Unless `run_seeds` gets a quorum system, each run begins with a majority, or with the type's
+/// `of(ids)`, for a random number of voters. A membership change leads either to the first system
+/// with other nodes as its members, or to a majority of random voters. Your own type needs
+/// `renamed` for the former, and `from_tree` for the latter. If it has neither, its voters never
+/// change, and `describe` of the result's `sum` says so.
+///
+/// To choose the systems yourself, give the subject `static std::optional<quorum>
+/// draw_system(sim::random&, std::vector<node_id> const& ids)`. It returns a system over `ids`, or
+/// nothing to skip the change.
 struct default_subject {
     using machine = registers;            ///< any state machine that can be made without arguments
     using workload = registers_workload;  ///< what clients ask of it (workload.hpp)

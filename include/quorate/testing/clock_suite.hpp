@@ -34,6 +34,8 @@
 /// The second argument makes time pass, and what is due happen, but does not run the io_context of
 /// the suite. With a clock whose time passes by itself the suite takes a second. What does not
 /// happen within two seconds of the clock's time counts as not happening.
+///
+/// The suite does not check small errors of the clock's rate, or `counts_sleep`.
 namespace quorate::inline v1::testing {
 
 /// Makes time pass for a clock whose time passes by itself.

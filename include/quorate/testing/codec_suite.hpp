@@ -32,6 +32,8 @@
 /// Give it values that differ in every way. Their bytes are cut, lengthened, altered byte by byte
 /// and drawn at random. A decoder that reads past its bytes or never ends crashes or hangs here, so
 /// run this under a sanitizer.
+///
+/// The suite cannot see behavior that differs between processes or hosts, or that no value reaches.
 namespace quorate::inline v1::testing {
 
 struct codec_scope {

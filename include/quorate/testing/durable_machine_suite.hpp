@@ -46,6 +46,8 @@
 ///
 /// A machine with quorate::with_time also gets stamps, some of which fire its deadlines. Its time
 /// and its next deadline must then be those of the last commit, too.
+///
+/// The suite expects a kill to keep the last commit, so enable RocksDB's write-ahead log for it.
 namespace quorate::inline v1::testing {
 
 template <class Place>

@@ -29,6 +29,10 @@
 /// The callable gives a fresh, empty store each time. The suite closes the store and opens it
 /// again, so it does not see what only that object remembers. For that and for crashes, also run a
 /// suite of log_store_crash_suite.hpp.
+///
+/// `log_store_restart_suite` is for a store on a database, and `log_store_crash_suite` for a store
+/// that is a template on a file policy. No suite checks `when_durable`, `free_space`, the signal of
+/// `submit_sync`, crashes during `submit_next_sync`, or disks that ignore fsync.
 namespace quorate::inline v1::testing {
 
 /// One scenario each; `P` is a log_store_probe.

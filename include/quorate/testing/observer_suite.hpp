@@ -16,6 +16,8 @@
 ///     for (auto const& finding : quorate::testing::observer_suite(my_observer{})) ...
 ///
 /// The result is a list of findings; an empty list is good.
+///
+/// The suite does not check that `on` never blocks, and keeps no reference to its event.
 namespace quorate::inline v1::testing {
 
 template <class O>

@@ -34,6 +34,8 @@
 /// Give it each value that your clusters use. Up to 16 members every set is asked about, and the
 /// answer is a proof. Beyond that, sets are drawn from `seed`, and the answer is a search.
 /// `commit_index` always gets a sample.
+///
+/// The suite does not check `renamed` and `from_tree`; a node refuses an unsafe result of them.
 namespace quorate::inline v1::testing {
 
 /// Asks one system, and notes what it does wrong.

@@ -325,6 +325,20 @@ private:
 /// Returns the first finding, with its seed; nothing if the program passes. It replaces the folder
 /// `raw_node_suite` in `directory`, and leaves it there after a finding. It throws if it cannot
 /// write there. A seed replays exactly, unless the timing of the program's threads matters.
+///
+/// It also checks that all nodes have the same states, and that they catch up. The default is 20
+/// seeds, of up to a second each; the options `{.first_seed = 3, .seeds = 1}` repeat one. Time
+/// jumps by 50 ms between calls of `turn`. The suite itself sees the error that `flush` returns. It
+/// also covers the syncs of libraries: SQLite passes with `journal_mode=WAL`, `synchronous=FULL`,
+/// and `PRAGMA wal_checkpoint` at each start.
+///
+/// The suite cannot see:
+///
+/// - `O_SYNC`, `msync` or io_uring; it treats such writes as unsynced. For libuv 1.45 and later,
+///   set `UV_USE_IO_URING=0`.
+/// - Your sockets, timers and replies to clients, or a disk that ignores a sync.
+/// - Failed writes, holes in a file's unsynced end, lost directories, or damage outside a record,
+///   such as that of a length or a snapshot.
 template <raw_program Program>
 std::vector<std::string> raw_node_suite(std::filesystem::path const& directory,
                                         raw_suite_options const& options = {}) {

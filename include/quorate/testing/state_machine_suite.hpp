@@ -47,6 +47,9 @@
 /// A machine with quorate::with_time gets the commands twice, with stamps between them. In the
 /// first round only milliseconds pass, and in the second one its deadlines fire. The commands may
 /// also include stamps of your own.
+///
+/// The suite cannot see behavior that differs between processes or hosts, or that no command
+/// reaches.
 namespace quorate::inline v1::testing {
 
 struct state_machine_scope {

@@ -23,6 +23,24 @@ namespace quorate::inline v1::transports {
 /// `Dial` is a copyable, default-constructible function object. `dial(address, done)` starts to
 /// connect to a peer at "host:port". It is called on the node's strand, and must neither block nor
 /// throw. The node repeats failed attempts.
+///
+/// `options.transport.advertise` has the form "host:port", but only `dial` interprets it. Copies of
+/// `inbox` refer to the same inbox, so give each node its own; a restarted node can have the same
+/// one. Rolling upgrades, the autopilot, fast failover and hosts work as over TCP.
+///
+/// - `done` takes a connected TCP or Unix stream socket, or a std::error_code and -1. It and
+///   `inbox.adopt_connection` own the descriptor, even if they fail. Any thread may call them, even
+///   after the node was destroyed. If your library cannot release a descriptor, as libuv cannot,
+///   pass a `dup`, and close the original without `shutdown`.
+/// - An attempt also fails after `handshake_timeout`. The node cannot cancel your attempt, so give
+///   that a timeout too.
+/// - A follower that has lost its leader campaigns early if you report `connection_refused` or
+///   `connection_reset`, or if the connection ends before the peer's first byte. Report a local
+///   error or a timeout with another code. A mistake can cause a needless election, but cannot lose
+///   data.
+/// - To share a port without a preamble, recognize a connection by its first seven bytes,
+///   "quorate", or by its TLS handshake. Pass on all that you have read. Such a node also works
+///   with peers that use `tcp`.
 template <class Dial, class Protocol = tcp>
 struct supplied {
     static_assert(std::is_invocable_v<Dial const&, std::string const&, dial_done>,

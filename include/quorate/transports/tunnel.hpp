@@ -23,6 +23,15 @@ namespace quorate::inline v1::transports {
 ///
 /// It is one end of a socket pair, whose buffers bound the bytes that wait. One thread may read
 /// while another writes, and any thread may close. It may outlive its node.
+///
+/// Construct it from `done` on the side that dials, and from the inbox on the other side. Deliver
+/// the last bytes before the end too. Close the tunnel when your stream ends, and the reverse.
+/// Enable your stream's keepalive: `stall_timeout` cannot detect a dead network beyond a tunnel,
+/// and the node measures no round-trip time.
+///
+/// A node dials up to three connections to each peer: for messages, for snapshots, and briefly to
+/// ask who is there. A tunnel costs two descriptors, and passes each byte through the kernel once
+/// more.
 class tunnel {
 public:
     /// Completes an attempt to dial. If the system has no sockets left, the attempt fails, and the

@@ -17,6 +17,9 @@ namespace quorate::inline v1 {
 
 /// The options of an `admin_server`. Its functions run on a strand of the node's executor, must not
 /// block or throw, and are not called after the server is destroyed.
+///
+/// `hints` has your program's flag names, for error messages. `limits` allows 64 connections and
+/// bodies of 16 KiB by default. TLS connections beyond the limit are closed without a response.
 struct admin_options {
     /// "host:port", or only a port for 127.0.0.1. Port 0 lets the system choose. An address that
     /// other hosts can reach needs `tls` and `access`, or `trust_network`.

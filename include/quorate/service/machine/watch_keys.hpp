@@ -26,6 +26,10 @@ namespace quorate::inline v1 {
 ///
 /// A query that adds no key, or more than 16, depends on all keys. A command that adds none wakes
 /// only such queries. Keys are not stored or sent, so a release can add or change them freely.
+///
+/// The queries of watches get about a tenth of the state machine's time. Beyond about 2,000 rounds
+/// or 30,000 queries a second, counted over all groups of a host, the server pauses for up to 50 ms
+/// between rounds. A query that keeps taking over 5 ms mostly delays its own watch.
 class watch_keys {
 public:
     watch_keys() = default;

@@ -315,8 +315,7 @@ public:
         // A caller may be anybody, and would leave this node waiting for ever. The real one answers
         // at its address, too.
         if (same_list && goes_first && peer.answered_at.empty()) {
-            if (!peer.cluster && (!first_caller_ || peer.who.store < *first_caller_))
-                first_caller_ = peer.who.store;
+            note_caller(peer);
             return {encounter::goes_on, {}};
         }
         if (same_list && goes_first)
@@ -326,8 +325,7 @@ public:
         // On a slow link, the caller can found the cluster before it has answered this node.
         if (first_caller_ && peer.cluster == cluster_of(*first_caller_))
             return {encounter::gives_way,
-                    {errc::ok, name + " has joined a node that bootstraps the same cluster, so "
-                                      "this node waits to be added"}};
+                    {errc::ok, name + " is in the new cluster, so this node waits to be added"}};
         if (has_cluster)
             return {
                 encounter::must_end,
@@ -425,6 +423,10 @@ private:
         return plan_.is_unpiloted() && std::ranges::count(asked_, id) == 0;
     }
 
+    void note_caller(peer_identity const& peer) {
+        if (!peer.cluster && (!first_caller_ || peer.who.store < *first_caller_))
+            first_caller_ = peer.who.store;
+    }
     [[gnu::cold]] void count_answer(peer_identity const& peer, instant now) {
         auto& met = met_[peer.who.id];
         int const answers = met.store == peer.who.store ? met.answers + 1 : 0;
