@@ -86,7 +86,7 @@ def read_declaration(text, begin):
             at = behind_constraint(text, constraint)
         elif text[at] == "{" and RECORD.search(text, begin, at) and not has_parameters:
             return at, at + 1, text.index(";", skip(text, at)) + 1
-        elif has_parameters and not has_value and behind(r"\{|:(?!:)", text, at):
+        elif has_parameters and not has_value and behind(r"\{(?!\};)|:(?!:)", text, at):
             return at, None, behind_body(text, at)
         else:
             has_parameters |= text[at] == "("

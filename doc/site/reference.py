@@ -48,11 +48,19 @@ def summary_of(entry: Entry, outer: Scope) -> str:
     return written_of(entry, scope) or scope.prose(comment)
 
 
+def split_initializer(code: str) -> tuple[str, str]:
+    """A field's declaration and its initial value, as in `int a = 1` and `options b{.c = 1}`."""
+    if designated := re.fullmatch(r"(?s)([^=]*\w)(\{\..*)", code):
+        return designated[1], designated[2]
+    declaration, _, value = code.partition("=")
+    return declaration, value
+
+
 def default_of(code: str) -> str:
     """The initial value of an option, in the units of the manual."""
     if re.fullmatch(r"(duration|std::u?int\d+_t) \w+\{\}", code):
         return "0"
-    value = " ".join(code.partition("=")[2].split())
+    value = " ".join(split_initializer(code)[1].split())
     for pattern, text in UNITS.items():
         if found := re.fullmatch(pattern, value):
             return found.expand(text)
@@ -73,7 +81,7 @@ def member_table(kind: Kind, members: list[Entry], scope: Scope) -> str:
         elif kind in (Kind.ENUMERATOR, Kind.REQUIREMENT):
             cells = [f"`{code}`", summary]
         else:
-            cells = [scope.code(code.partition("=")[0] if has_defaults else code), summary]
+            cells = [scope.code(split_initializer(code)[0] if has_defaults else code), summary]
         rows.append([cells[0], *[default_of(code)] * has_defaults, cells[1]])
     head = [kind.value, *["Default"] * has_defaults, "Description"]
     if not any(cells[-1] for cells in rows):

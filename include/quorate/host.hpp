@@ -74,7 +74,7 @@ namespace quorate::inline v1 {
 /// A replica without a snapshot does not start if its initial state has changed; the other groups
 /// keep working. A new replica with another initial state gets a snapshot. The change is not
 /// detected in a durable state machine, in a replica whose data has no record of that state
-/// (doc/upgrading.md), or together with a new `snapshot_version`.
+/// (doc/changelog.md), or together with a new `snapshot_version`.
 ///
 /// A host whose disk hangs keeps its links down, which also cuts off the nodes of `transport_for`.
 /// Each hang doubles the time after which the disk counts as hung, until it is no longer slow. A

@@ -54,8 +54,8 @@ namespace quorate::inline v1 {
 /// one. If one thread's log fails, the whole host stops. A program with its own transport, or with
 /// `use_host`, refuses the flag. The limits apply as follows:
 /// - `--max-groups`, `--max-live-bytes`, `--disk-reserve`, the room for snapshots and the limits of
-///   the client port apply to the whole host. Simultaneous creations can exceed `--max-groups` by N
-///   - 1.
+///   the client port apply to the whole host. Simultaneous creations can exceed `--max-groups` by
+///   N - 1.
 /// - Each thread gets an equal part of `--max-snapshot-transfers`, `--log-slack` and
 ///   `--check-rate`, rounded up.
 /// - `--max-awake-groups`, `--max-pending-writes`, `--wakes-per-second`, `--max-snapshot-jobs` and

@@ -129,7 +129,7 @@ using searched = std::conditional_t<std::is_class_v<T> && !std::is_final_v<T> &&
 // reporting the marker. The amalgamated header lacks this include guard, and so keeps its lines.
 #if defined(__GNUC__) && defined(QUORATE_DETAIL_OPTIONAL_MEMBERS_HPP) && __INCLUDE_LEVEL__ > 0
 #pragma GCC system_header
-# 112 __FILE__
+# 133 __FILE__
 #endif
 
 /// Makes the compiler print the message of the deprecated function `Message::warning`, once for

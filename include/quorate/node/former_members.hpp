@@ -11,7 +11,7 @@
 
 /// Two structs as they were up to release 7400c5e0, before they gained fields. A command, result or
 /// state that was stored with one of them opens again if it names the struct here instead
-/// (doc/upgrading.md). Each converts to today's struct.
+/// (doc/changelog.md). Each converts to today's struct.
 namespace quorate::inline v1 {
 
 struct former_first_member {
