@@ -10,9 +10,9 @@
 #include <boost/throw_exception.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/error_category.hpp>
+#include <quorate/node/detail/text/members.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
 #include <quorate/node/start.hpp>
-#include <quorate/service/detail/text/members.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
 #include <string>
 #include <vector>
 

@@ -37,7 +37,8 @@ UNREACHABLE = [
     ("quorate.hpp", ("COMPILATION",),
      ("quorate/core/", "quorate/driver/engine.hpp", "log_stores/wal.hpp", "boost/container/"),
      "the engine is compiled elsewhere"),
-    ("quorate.hpp autopilot.hpp threaded_node.hpp backups/take.hpp backups/restore.hpp", (),
+    ("quorate.hpp autopilot.hpp parse_members.hpp threaded_node.hpp while_leading.hpp "
+     "backups/take.hpp backups/restore.hpp", (),
      ("quorate/hosting/", "quorate/cataloging/", "quorate/service/", "quorate/testing/",
       "quorate/sim/", "boost/beast", "boost/json"), "a node builds without these"),
     ("host.hpp hosting/lost_groups.hpp backups/restore_host.hpp backups/salvage_group.hpp",

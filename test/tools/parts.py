@@ -44,11 +44,10 @@ PARTS = {
     "host": Part("host: many groups in one process",
                  "host.hpp hosting/ backups/*group*.hpp backups/*host*.hpp backups/take_all.hpp "
                  "transports/shared.hpp", "backups host_status", "QUORATE_WITH_HOST"),
-    "client": Part("client", "client*.hpp parse_members.hpp service/client/", "host_status",
-                   "QUORATE_WITH_SERVICE"),
+    "client": Part("client", "client*.hpp service/client/", "host_status", "QUORATE_WITH_SERVICE"),
     "service": Part("serve, server, admin_server, JSON",
                     "service/ service/detail/process/operator_ports.hpp serve.hpp serve_tls.hpp "
-                    "server.hpp admin_server.hpp json.hpp right.hpp with_tls.hpp while_leading.hpp",
+                    "server.hpp admin_server.hpp json.hpp right.hpp with_tls.hpp",
                     "analysis backups client", "QUORATE_WITH_SERVICE"),
     "hosted": Part("the compiled form of host", "host_src.hpp", "host service",
                    "QUORATE_WITH_HOST_ENGINE"),

@@ -3,7 +3,7 @@
 #ifndef QUORATE_EXAMPLE_KV_SERVICE_LAYER_HPP
 #define QUORATE_EXAMPLE_KV_SERVICE_LAYER_HPP
 
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 
 namespace kv {
 

@@ -13,9 +13,9 @@
 #include <fstream>
 #include <iostream>
 #include <limits>
+#include <quorate/node/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/process/own_process.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <string>
 #include <string_view>

@@ -17,7 +17,7 @@
 #include <cstdlib>
 #include <memory>
 #include <optional>
-#include <quorate/service/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
 #include <span>
 #include <string>
 #include <string_view>

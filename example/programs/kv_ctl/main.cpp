@@ -4,9 +4,9 @@
 // Shows and changes the members of a running cluster of kv servers: `kv_ctl --help`.
 #include <cstddef>
 #include <programs/kv_client/redis_connection.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
 #include <quorate/service/detail/admin/cluster_words.hpp>
 #include <quorate/service/detail/process/own_process.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
 #include <string>
 #include <string_view>
 #include <tools/quoratectl/common/commands.hpp>

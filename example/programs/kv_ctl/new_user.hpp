@@ -11,8 +11,8 @@
 #include <programs/kv/password_hash.hpp>
 #include <programs/kv/users/users.hpp>
 #include <programs/kv/users/users_file.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
 #include <string>
 #include <tools/quoratectl/common/ending.hpp>
 #include <vector>

@@ -9,10 +9,10 @@
 #include <optional>
 #include <programs/kv_client/redis_connection.hpp>
 #include <quorate/codecs/uuid_text.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/admin/cluster_view.hpp>
 #include <quorate/service/detail/admin/payloads.hpp>
 #include <quorate/service/detail/json/writer.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <tools/quoratectl/common/seen_server.hpp>

@@ -8,9 +8,9 @@
 #include <memory>
 #include <optional>
 #include <programs/kv_client/redis_connection.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
 #include <quorate/service/detail/admin/cluster_request.hpp>
 #include <quorate/service/detail/admin/message_json.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
 #include <sstream>
 #include <string>
 #include <tools/quoratectl/common/link.hpp>

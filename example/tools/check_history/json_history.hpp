@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <istream>
 #include <iterator>
-#include <quorate/service/detail/text/text_file.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
 #include <quorate/testing/detail/linearizability.hpp>
 #include <sstream>
 #include <string>

@@ -7,7 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/detail/concat.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <span>
 #include <string>
 #include <string_view>

@@ -18,8 +18,8 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <quorate/node/detail/text/addresses.hpp>
 #include <quorate/service/client/options.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
 #include <span>
 #include <string>
 #include <string_view>

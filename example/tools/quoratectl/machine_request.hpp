@@ -7,9 +7,9 @@
 #include <cstdint>
 #include <cstdio>
 #include <quorate/detail/hex_digits.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/json/names.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include "common/arguments.hpp"

@@ -8,8 +8,8 @@
 #include <cstdlib>
 #include <exception>
 #include <quorate/detail/utf8.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
 #include <quorate/service/detail/process/own_process.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
 #include <span>
 #include <string>
 #include <string_view>

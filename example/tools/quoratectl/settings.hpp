@@ -3,9 +3,9 @@
 #ifndef QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
 #define QUORATE_EXAMPLE_QUORATECTL_SETTINGS_HPP
 
+#include <quorate/node/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
 #include <quorate/service/detail/client/trust.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
 #include <string>
 #include <utility>
 #include <vector>

@@ -8,8 +8,8 @@
 #include <array>
 #include <cerrno>
 #include <quorate/detail/hex_digits.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
 #include <quorate/service/detail/port/access.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
 #include <string>
 #include <string_view>
 #include <system_error>

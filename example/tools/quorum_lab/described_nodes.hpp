@@ -8,9 +8,9 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/analysis/deployment.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/quorum_system.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>

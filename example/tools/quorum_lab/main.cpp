@@ -7,8 +7,8 @@
 #include <fstream>
 #include <iostream>
 #include <optional>
+#include <quorate/node/detail/text/odd_characters.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
 #include <sstream>
 #include <string>
 #include <string_view>

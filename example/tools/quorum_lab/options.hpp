@@ -11,9 +11,9 @@
 #include <functional>
 #include <optional>
 #include <quorate/analysis/search.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/text/units.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <string>
 #include <string_view>

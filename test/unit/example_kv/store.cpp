@@ -3,7 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <programs/kv/store.hpp>
 #include <quorate/codec.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
 #include <span>
 #include <string>
 #include <string_view>

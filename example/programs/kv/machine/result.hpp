@@ -5,7 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <utility>

@@ -12,7 +12,7 @@
 #include <memory>
 #include <optional>
 #include <quorate.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <string>
 #include <utility>
 #include "../machine/changed_keys.hpp"

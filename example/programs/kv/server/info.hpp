@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/uuid_text.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <utility>

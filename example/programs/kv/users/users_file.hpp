@@ -5,9 +5,9 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <quorate/node/detail/text/text_file.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/port/access.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <utility>

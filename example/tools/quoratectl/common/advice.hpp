@@ -10,10 +10,10 @@
 #include <optional>
 #include <quorate/analysis/advice.hpp>
 #include <quorate/analysis/deployment.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/quorums/detail/system_text.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/service/detail/admin/cluster_view.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/types.hpp>
 #include <sstream>
 #include <string>

@@ -9,8 +9,8 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <quorate/service/detail/text/addresses.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <string>
 #include <string_view>

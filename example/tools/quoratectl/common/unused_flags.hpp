@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <quorate/detail/concat.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <span>
 #include <string>
 #include <string_view>

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/service/detail/text/addresses.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <span>
 #include <string>
 #include <string_view>

@@ -4,7 +4,7 @@
 #define QUORATE_EXAMPLE_QUORATECTL_PLANNING_GROUP_SET_HPP
 
 #include <quorate/hosting/group_set.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 
 namespace quorate::inline v1::service {
 

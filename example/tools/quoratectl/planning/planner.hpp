@@ -9,8 +9,8 @@
 #include <map>
 #include <quorate/hosting/detail/placement.hpp>
 #include <quorate/known_types.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
 #include <quorate/service/detail/admin/program_versions.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
 #include <string>
 #include <utility>
 #include <vector>

@@ -15,11 +15,11 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/machines/detail/earlier_answers.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/node/retry.hpp>
 #include <quorate/service/detail/client/trust.hpp>
 #include <quorate/service/detail/port/any_tls.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <vector>
 

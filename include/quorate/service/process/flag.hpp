@@ -11,10 +11,10 @@
 #include <cstdint>
 #include <functional>
 #include <quorate/detail/concat.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/text/escape.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
 #include <quorate/service/detail/text/units.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <type_traits>

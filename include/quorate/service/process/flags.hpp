@@ -10,8 +10,8 @@
 #include <cstddef>
 #include <functional>
 #include <quorate/detail/concat.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/text/nearest_name.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/process/flag.hpp>
 #include <quorate/version.hpp>
 #include <span>

@@ -2,8 +2,8 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <fstream>
-#include <quorate/service/detail/text/text_file.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <support/temporary_directory.hpp>

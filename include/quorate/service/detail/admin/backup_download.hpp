@@ -10,10 +10,10 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/errc.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/admin/answer_json.hpp>
 #include <quorate/service/detail/admin/held_backups.hpp>
 #include <quorate/service/detail/http/message.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/snapshot_stores/detail/file_format.hpp>
 #include <string>
 #include <string_view>

@@ -9,10 +9,10 @@
 #include <quorate/codecs/uuid_text.hpp>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/detail/configuration_text.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/quorums/threshold_tree.hpp>
 #include <quorate/service/detail/admin/cluster_view.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>

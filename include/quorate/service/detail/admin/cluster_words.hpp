@@ -7,10 +7,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
+#include <quorate/node/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/admin/cluster_request.hpp>
 #include <quorate/service/detail/admin/hints.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string>

@@ -7,7 +7,7 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/types.hpp>
 #include <string>
 #include <string_view>

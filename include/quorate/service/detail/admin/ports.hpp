@@ -8,10 +8,10 @@
 #include <functional>
 #include <quorate/failure.hpp>
 #include <quorate/node/detail/program_version.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
 #include <quorate/service/admin/options.hpp>
 #include <quorate/service/detail/admin/node_handle.hpp>
 #include <quorate/service/detail/admin/opened_port.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
 #include <string>
 
 /// Declares the functions that open the HTTP ports. They are templates only so that a program can

@@ -9,14 +9,14 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/admin/cluster_request.hpp>
 #include <quorate/service/detail/admin/message_json.hpp>
 #include <quorate/service/detail/admin/routes.hpp>
 #include <quorate/service/detail/json/parser.hpp>
 #include <quorate/service/detail/json/tokens.hpp>
 #include <quorate/service/detail/json/value_reader.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/json/options.hpp>
 #include <string>
 #include <string_view>

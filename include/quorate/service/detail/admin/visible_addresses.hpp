@@ -5,9 +5,9 @@
 
 #include <quorate/hosting/status.hpp>
 #include <quorate/node/detail/announced_address.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
 #include <quorate/service/detail/admin/cluster_view.hpp>
 #include <quorate/service/detail/port/exposure.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
 #include <quorate/service/detail/text/loopback.hpp>
 #include <string>
 

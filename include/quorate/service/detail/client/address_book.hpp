@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <quorate/service/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
 #include <quorate/types.hpp>
 #include <span>
 #include <string>

@@ -10,9 +10,9 @@
 #include <quorate/detail/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/client/refusal.hpp>
 #include <quorate/service/detail/stream/frames.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 

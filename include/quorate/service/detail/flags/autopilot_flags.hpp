@@ -8,10 +8,10 @@
 #include <cstdint>
 #include <quorate/membership/configuration.hpp>
 #include <quorate/membership/detail/placement.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/piloting/options.hpp>
 #include <quorate/service/detail/flags/flag_headings.hpp>
 #include <quorate/service/detail/flags/port_flags.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/options.hpp>
 #include <string>

@@ -8,13 +8,13 @@
 #include <boost/system/error_code.hpp>
 #include <cstdint>
 #include <quorate/detail/concat.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/members.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/flags/flag_headings.hpp>
 #include <quorate/service/detail/flags/port_flags.hpp>
 #include <quorate/service/detail/process/data_directory.hpp>
 #include <quorate/service/detail/process/log_line.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
-#include <quorate/service/detail/text/members.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/options.hpp>
 #include <string>

@@ -4,8 +4,8 @@
 #define QUORATE_SERVICE_DETAIL_FLAGS_COMPLETE_OPTIONS_HPP
 
 #include <algorithm>
+#include <quorate/node/detail/text/addresses.hpp>
 #include <quorate/service/detail/flags/autopilot_flags.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
 #include <quorate/service/process/options.hpp>
 #include <string>
 #include <string_view>

@@ -4,9 +4,9 @@
 #define QUORATE_SERVICE_DETAIL_FLAGS_CONFIG_LINE_HPP
 
 #include <algorithm>
+#include <quorate/node/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/text/escape.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 

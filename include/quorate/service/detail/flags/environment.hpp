@@ -5,7 +5,7 @@
 
 #include <cstdlib>
 #include <quorate/detail/concat.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <vector>

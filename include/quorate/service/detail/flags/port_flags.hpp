@@ -7,9 +7,9 @@
 #include <cstdint>
 #include <functional>
 #include <quorate/detail/concat.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/flags/flag_headings.hpp>
 #include <quorate/service/detail/http/options.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/machine/limits.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <quorate/service/process/options.hpp>

@@ -7,13 +7,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <quorate/detail/concat.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/flags/config_line.hpp>
 #include <quorate/service/detail/flags/environment.hpp>
 #include <quorate/service/detail/flags/flag_headings.hpp>
 #include <quorate/service/detail/process/data_directory.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
 #include <quorate/service/detail/text/units.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/process/flags.hpp>
 #include <span>
 #include <string>

@@ -8,9 +8,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/http/body_buffer.hpp>
 #include <quorate/service/detail/http/message.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 

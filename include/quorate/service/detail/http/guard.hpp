@@ -9,13 +9,13 @@
 #include <cstddef>
 #include <optional>
 #include <quorate/errc.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/http/conversation.hpp>
 #include <quorate/service/detail/http/message.hpp>
 #include <quorate/service/detail/port/access.hpp>
 #include <quorate/service/detail/port/local_user.hpp>
 #include <quorate/service/detail/port/right.hpp>
 #include <quorate/service/detail/text/base64.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <span>
 #include <string>
 #include <string_view>

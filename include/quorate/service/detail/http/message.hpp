@@ -10,11 +10,11 @@
 #include <optional>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/http/route_match.hpp>
 #include <quorate/service/detail/json/error_names.hpp>
 #include <quorate/service/detail/json/writer.hpp>
 #include <quorate/service/detail/port/right.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <utility>

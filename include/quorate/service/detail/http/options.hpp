@@ -3,7 +3,7 @@
 #ifndef QUORATE_SERVICE_DETAIL_HTTP_OPTIONS_HPP
 #define QUORATE_SERVICE_DETAIL_HTTP_OPTIONS_HPP
 
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 

@@ -15,11 +15,11 @@
 #include <memory>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/json/tokens.hpp>
 #include <quorate/service/detail/text/escape.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <span>
 #include <string>
 #include <string_view>

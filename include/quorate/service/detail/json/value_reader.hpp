@@ -11,11 +11,11 @@
 #include <quorate/detail/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/json/numbers.hpp>
 #include <quorate/service/detail/json/tokens.hpp>
 #include <quorate/service/detail/json/type.hpp>
 #include <quorate/service/detail/text/base64.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <span>
 #include <string>
 #include <string_view>

@@ -12,6 +12,7 @@
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
 #include <quorate/machines/session_table.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/node/position.hpp>
 #include <quorate/service/detail/admin/group_path.hpp>
 #include <quorate/service/detail/admin/routes.hpp>
@@ -20,7 +21,6 @@
 #include <quorate/service/detail/machine/operation.hpp>
 #include <quorate/service/detail/machine/refusals.hpp>
 #include <quorate/service/detail/stream/messages.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/json/options.hpp>
 #include <span>
 #include <string>

@@ -3,13 +3,13 @@
 #ifndef QUORATE_SERVICE_DETAIL_PAGE_MEMBER_TABLE_HPP
 #define QUORATE_SERVICE_DETAIL_PAGE_MEMBER_TABLE_HPP
 
+#include <quorate/node/detail/text/addresses.hpp>
 #include <quorate/node/status.hpp>
 #include <quorate/service/detail/admin/cluster_view.hpp>
 #include <quorate/service/detail/admin/group_path.hpp>
 #include <quorate/service/detail/admin/program_versions.hpp>
 #include <quorate/service/detail/page/html.hpp>
 #include <quorate/service/detail/page/verdict.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
 #include <span>
 #include <string>
 #include <string_view>

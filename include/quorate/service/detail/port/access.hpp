@@ -12,8 +12,8 @@
 #include <quorate/detail/concat.hpp>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
 #include <quorate/service/detail/port/right.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
 #include <span>
 #include <string>
 #include <string_view>

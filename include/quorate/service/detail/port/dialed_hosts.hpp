@@ -3,7 +3,7 @@
 #ifndef QUORATE_SERVICE_DETAIL_PORT_DIALED_HOSTS_HPP
 #define QUORATE_SERVICE_DETAIL_PORT_DIALED_HOSTS_HPP
 
-#include <quorate/service/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
 #include <string>
 #include <string_view>
 #include <utility>

@@ -15,7 +15,7 @@
 #include <list>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
 #include <quorate/transports/detail/close_on_exec.hpp>
 #include <quorate/transports/detail/tcp_socket.hpp>
 #include <string>

@@ -6,9 +6,9 @@
 #include <filesystem>
 #include <quorate/detail/concat.hpp>
 #include <quorate/detail/utf8_path.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/text/escape.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <quorate/service/process/flag.hpp>
 #include <string>
 #include <string_view>

@@ -12,6 +12,9 @@
 #include <quorate/backups/restore.hpp>
 #include <quorate/detail/concat.hpp>
 #include <quorate/detail/utf8_path.hpp>
+#include <quorate/node/detail/text/members.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
 #include <quorate/service/detail/flags/related_limits.hpp>
 #include <quorate/service/detail/flags/server_settings.hpp>
 #include <quorate/service/detail/offline/recover.hpp>
@@ -19,9 +22,6 @@
 #include <quorate/service/detail/process/first_quorum.hpp>
 #include <quorate/service/detail/process/log_line.hpp>
 #include <quorate/service/detail/process/own_process.hpp>
-#include <quorate/service/detail/text/members.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
 #include <quorate/service/process/options.hpp>
 #include <span>
 #include <string>

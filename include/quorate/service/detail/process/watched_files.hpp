@@ -10,7 +10,7 @@
 #include <filesystem>
 #include <functional>
 #include <quorate/detail/utf8_path.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
 #include <string>
 #include <string_view>
 #include <system_error>

@@ -5,8 +5,8 @@
 
 #include <boost/asio/ip/address.hpp>
 #include <boost/system/error_code.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/transports/detail/loopback.hpp>
 #include <string_view>
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <cstddef>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <string_view>
 
 namespace quorate::inline v1::service {

@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/detail/concat.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 

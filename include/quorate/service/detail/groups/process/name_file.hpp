@@ -6,9 +6,9 @@
 #include <fstream>
 #include <quorate/detail/concat.hpp>
 #include <quorate/detail/utf8_path.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
-#include <quorate/service/detail/text/text_file.hpp>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/text_file.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <string>
 
 /// A host's log keeps only a hash of `--name`. The file `name` has the text, for error messages

@@ -8,11 +8,11 @@
 #include <cstdint>
 #include <quorate/errc.hpp>
 #include <quorate/failure.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/service/detail/admin/group_path.hpp>
 #include <quorate/service/detail/admin/request_json.hpp>
 #include <quorate/service/detail/groups/routes/group_removal.hpp>
 #include <quorate/service/detail/groups/routes/host_handle.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <utility>

@@ -1,11 +1,11 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_DETAIL_TEXT_ADDRESSES_HPP
-#define QUORATE_SERVICE_DETAIL_TEXT_ADDRESSES_HPP
+#ifndef QUORATE_NODE_DETAIL_TEXT_ADDRESSES_HPP
+#define QUORATE_NODE_DETAIL_TEXT_ADDRESSES_HPP
 
 #include <cstdint>
 #include <optional>
-#include <quorate/service/detail/text/words.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/transports/detail/address.hpp>
 #include <quorate/types.hpp>
 #include <string>

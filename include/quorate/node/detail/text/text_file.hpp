@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_DETAIL_TEXT_TEXT_FILE_HPP
-#define QUORATE_SERVICE_DETAIL_TEXT_TEXT_FILE_HPP
+#ifndef QUORATE_NODE_DETAIL_TEXT_TEXT_FILE_HPP
+#define QUORATE_NODE_DETAIL_TEXT_TEXT_FILE_HPP
 
 #include <algorithm>
 #include <array>
@@ -12,7 +12,7 @@
 #include <istream>
 #include <memory>
 #include <quorate/detail/utf8_path.hpp>
-#include <quorate/service/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
 #include <sstream>
 #include <string>
 #include <string_view>

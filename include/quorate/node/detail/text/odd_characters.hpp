@@ -1,7 +1,7 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_DETAIL_TEXT_ODD_CHARACTERS_HPP
-#define QUORATE_SERVICE_DETAIL_TEXT_ODD_CHARACTERS_HPP
+#ifndef QUORATE_NODE_DETAIL_TEXT_ODD_CHARACTERS_HPP
+#define QUORATE_NODE_DETAIL_TEXT_ODD_CHARACTERS_HPP
 
 #include <algorithm>
 #include <cstddef>

@@ -1,13 +1,13 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_DETAIL_TEXT_WORDS_HPP
-#define QUORATE_SERVICE_DETAIL_TEXT_WORDS_HPP
+#ifndef QUORATE_NODE_DETAIL_TEXT_WORDS_HPP
+#define QUORATE_NODE_DETAIL_TEXT_WORDS_HPP
 
 #include <algorithm>
 #include <charconv>
 #include <cstdint>
 #include <optional>
-#include <quorate/service/detail/text/odd_characters.hpp>
+#include <quorate/node/detail/text/odd_characters.hpp>
 #include <string>
 #include <string_view>
 #include <vector>

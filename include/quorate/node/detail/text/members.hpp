@@ -1,12 +1,12 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-#ifndef QUORATE_SERVICE_DETAIL_TEXT_MEMBERS_HPP
-#define QUORATE_SERVICE_DETAIL_TEXT_MEMBERS_HPP
+#ifndef QUORATE_NODE_DETAIL_TEXT_MEMBERS_HPP
+#define QUORATE_NODE_DETAIL_TEXT_MEMBERS_HPP
 
+#include <quorate/node/detail/text/addresses.hpp>
+#include <quorate/node/detail/text/words.hpp>
 #include <quorate/node/start.hpp>
 #include <quorate/quorum_system.hpp>
-#include <quorate/service/detail/text/addresses.hpp>
-#include <quorate/service/detail/text/words.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
