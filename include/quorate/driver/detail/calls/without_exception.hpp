@@ -15,7 +15,7 @@ namespace quorate::inline v1::driver {
 /// Runs a blocking call of a store. An exception becomes a failure whose text begins with
 /// `subject`, and does not end the process.
 template <class Call>
-failure guarded([[maybe_unused]] char const* subject, Call call) {
+failure guarded([[maybe_unused]] char const* subject, Call&& call) {
 #ifdef BOOST_NO_EXCEPTIONS
     return call();
 #else
