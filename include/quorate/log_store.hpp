@@ -54,8 +54,8 @@
 ///
 /// Files: A node constructs its store from the member type `options`. If those have a `std::string
 /// directory`, the node keeps its snapshots and its own small records there. Otherwise set
-/// `node_options::snapshots.directory`, which then holds both. Without either directory, the node
-/// keeps no records, and the default snapshot store works only with a `volatile_log`. Resolve paths
+/// `node_options::snapshots.directory`, which then holds both. The node creates a missing directory
+/// for its records. Without either directory, it starts only with a `volatile_log`. Resolve paths
 /// in the constructor, because the working directory may change. While a store is open, another
 /// `open` of its data must fail with `store_locked`.
 ///
@@ -282,7 +282,7 @@ concept commit_keeper = requires(S& s, log_index i) {
 };
 
 /// A store that loses its log when its node ends declares `static constexpr bool is_volatile =
-/// true`. It then needs no durable snapshots.
+/// true`. It then needs no durable snapshots, and no directory.
 template <class S>
 concept volatile_log = requires { requires S::is_volatile; };
 

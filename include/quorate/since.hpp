@@ -36,9 +36,10 @@ namespace quorate::inline v1 {
 /// in `sessions`.
 ///
 /// A host has one of each file for all its groups. A failed write of a file is logged and retried.
-/// The files are not written if neither store has a `directory`, or with a custom file policy.
-/// Without `command_types`, a node ignores `type_names`, and only decodes the newest logged command
-/// of each alternative. That misses the other alternatives, and changes that still decode.
+/// The files are not written for a log in memory, or with a custom file policy that is not a
+/// `log_stores::resolving_files`. Without `command_types`, a node ignores `type_names`, and only
+/// decodes the newest logged command of each alternative. That misses the other alternatives, and
+/// changes that still decode.
 ///
 /// The following changes are detected only if the state then fails to load, which misses changes
 /// such as `int32_t` to `uint32_t`:

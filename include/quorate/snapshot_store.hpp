@@ -41,7 +41,8 @@
 /// true`, or `bool is_volatile() const`. A node with a durable log then does not start.
 ///
 /// If the store's options have a `directory`, the node may keep small files of its own there, which
-/// the store must ignore.
+/// the store must ignore. A node with a durable log does not start unless one of its two stores has
+/// a `directory`.
 ///
 /// Threads: every call blocks. The calls of one object (the store, a draft, a source) come one at a
 /// time. Those of several objects may run at once, so that a transfer does not wait until a large

@@ -56,8 +56,9 @@ struct node_options {
     typename options_of<typename Policies::log_store>::type store;
     /// Of snapshots in files, the directory is `snapshots` in that of the log unless you say
     /// otherwise. Each node needs its own. If the log has no directory, the node's records are
-    /// there too. Without either directory, the default store keeps snapshots in memory, and the
-    /// start fails with option_invalid unless the log is a `log_stores::volatile_log`.
+    /// there too. Without either directory, the default store keeps snapshots in memory, and with
+    /// any store the start fails with option_invalid unless the log is a
+    /// `log_stores::volatile_log`.
     typename options_of<typename Policies::snapshot_store>::type snapshots{};
     typename options_of<typename Policies::transport>::type transport;
     typename Policies::clock clock{};

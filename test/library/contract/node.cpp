@@ -13,6 +13,7 @@
 #include <quorate/snapshot_stores/memory.hpp>
 #include <string>
 #include <string_view>
+#include <support/temporary_directory.hpp>
 #include <utility>
 #include <vector>
 
@@ -80,9 +81,13 @@ struct least_store {
     void close() {}
 };
 
-/// The log above is not declared volatile, so its snapshots must not be either.
+/// The log above is not declared volatile, so its snapshots must not be either, and the node needs
+/// a directory for its records.
 struct least_snapshots : quorate::snapshot_stores::memory {
-    using memory::memory;
+    struct options {
+        std::string directory;
+    };
+    explicit least_snapshots(options const&) {}
     static constexpr bool is_volatile = false;
 };
 
@@ -175,11 +180,13 @@ template class quorate::node<least_machine, least_policies>;
 BOOST_AUTO_TEST_SUITE(contract_node)
 
 BOOST_AUTO_TEST_CASE(the_least_policies_and_the_least_handler_are_enough) {
+    wal_test::temporary_directory const directory;
     boost::asio::io_context context;
     int calls = 0;
     {
         quorate::node_options<least_policies> o;
         o.id = {1};
+        o.snapshots.directory = directory.path();
         quorate::node<least_machine, least_policies> node{context.get_executor(), std::move(o)};
         node.async_bootstrap({{{1}, "here"}, {{2}, "there"}}, least_quorum{{{1}, {2}}},
                              least_handler{calls});
@@ -206,6 +213,21 @@ BOOST_AUTO_TEST_CASE(the_least_policies_and_the_least_handler_are_enough) {
     context.restart();
     context.run();
     BOOST_TEST(calls == 15);
+}
+
+// (rule: durable-logs-need-records)
+BOOST_AUTO_TEST_CASE(the_least_stores_are_refused_without_a_directory) {
+    boost::asio::io_context context;
+    quorate::node_options<least_policies> o;
+    o.id = {1};
+    quorate::node<least_machine, least_policies> node{context.get_executor(), std::move(o)};
+    int calls = 0;
+    node.async_join(least_handler{calls});
+    context.poll();
+    BOOST_TEST(calls == 1);
+    auto const refusal = node.status().failure;
+    BOOST_TEST((refusal.code == quorate::errc::option_invalid));
+    BOOST_TEST(refusal.text.find("a std::string directory") != std::string::npos);
 }
 
 BOOST_AUTO_TEST_SUITE_END()

@@ -356,7 +356,7 @@ BOOST_FIXTURE_TEST_CASE(a_salvage_skips_only_named_commands_that_do_not_decode, 
     BOOST_TEST(program<first>{path}.write() == 2);
 }
 
-// No peer of the first release is left that could refuse a handshake. These stores keep no record.
+// No peer of the first release is left that could refuse a handshake. These starts find no record.
 BOOST_AUTO_TEST_CASE(a_whole_cluster_that_is_upgraded_at_once_is_refused) {
     basic_cluster<test_policies, first> c;
     BOOST_REQUIRE(c.start());

@@ -24,13 +24,14 @@ using quorate::recovered_log;
 
 namespace {
 
-/// Its logs have no directory. With a `root`, each node has one for snapshots there.
+/// With a `root`, its logs have no directory, and each node has one for snapshots there.
 template <class Machine = counter>
 struct custom_cluster : embedded_cluster<Machine> {
     explicit custom_cluster(std::uint64_t nodes, std::string const& root = {})
         : embedded_cluster<Machine>{[](std::uint64_t) { return Machine{}; }, nodes} {
         if (root.empty()) return;
         this->configure = [root](auto& o) {
+            o.store.directory.clear();
             o.snapshots.directory = root + "/" + std::to_string(o.id.value);
         };
     }
@@ -146,6 +147,55 @@ BOOST_AUTO_TEST_CASE(an_impossible_log_fails_the_start_and_changes_nothing) {
     c.disk(1).after_open = {};
     c.launch(1);
     BOOST_TEST(c.write(1) == 4);
+}
+
+// ---- the directory of the records (rule: durable-logs-need-records)
+
+BOOST_AUTO_TEST_CASE(a_durable_log_is_refused_until_one_of_the_stores_has_a_directory) {
+    for (bool const is_of_log : {false, true}) {
+        wal_test::temporary_directory const root;
+        custom_cluster<> c{1};
+        c.launch_all();
+        c.write(1);
+        c.take_snapshots();
+        c.write(2);
+        c.halt(1);
+
+        int openings = 0;
+        auto const syncs = c.disk(1).syncs;
+        c.disk(1).after_open = [&](recovered_log&) { ++openings; };
+        c.configure = [](auto& o) { o.store.directory.clear(); };
+        c.launch(1);
+        BOOST_TEST(c.stops_with(1, "set options.store.directory"));
+        BOOST_TEST((c.failure_of(1) == errc::option_invalid));
+        BOOST_TEST(openings == 0);
+        BOOST_TEST(c.disk(1).syncs == syncs);
+
+        auto const missing = root.path() + "/new/records";
+        c.configure = [&](auto& o) {
+            o.store.directory.clear();
+            (is_of_log ? o.store.directory : o.snapshots.directory) = missing;
+        };
+        c.launch(1);
+        BOOST_TEST(c.write(4) == 7);
+        c.halt(1);
+
+        custom_cluster<unsigned_counter> edited{1};
+        edited.configure = c.configure;
+        edited.disk(1).kept = c.disk(1).kept;
+        edited.launch_all();
+        BOOST_TEST(edited.stops_with(1, "/new/records/command_types says"));
+    }
+}
+
+BOOST_AUTO_TEST_CASE(a_directory_that_cannot_be_created_fails_the_start) {
+    wal_test::temporary_directory const root;
+    std::filesystem::create_directory_symlink(root.path() + "/unmounted", root.path() + "/link");
+    custom_cluster<> c{1};
+    c.configure = [&](auto& o) { o.store.directory = root.path() + "/link/records"; };
+    c.launch_all();
+    BOOST_TEST(c.stops_with(1, "link"));
+    BOOST_TEST((c.failure_of(1) == errc::store_io));
 }
 
 // ---- records beside the snapshots

@@ -348,6 +348,7 @@ BOOST_AUTO_TEST_CASE(a_node_may_outlive_its_context) {
         quorate::node_options<test_policies> o;
         o.id = {1};
         o.store.disk = &disk;
+        o.store.directory = disk.new_directory();
         o.snapshots.kept = &disk.snapshots;
         o.transport.hub = &hub;
         o.clock = clock;
@@ -381,6 +382,7 @@ BOOST_AUTO_TEST_CASE(a_handler_that_owns_its_node_may_be_destroyed_with_the_cont
         quorate::node_options<test_policies> o;
         o.id = {1};
         o.store.disk = &disk;
+        o.store.directory = disk.new_directory();
         o.snapshots.kept = &disk.snapshots;
         o.transport.hub = &hub;
         auto node = std::make_shared<test_node>(context.get_executor(), o);
@@ -407,6 +409,7 @@ BOOST_AUTO_TEST_CASE(a_write_that_starts_while_the_context_is_destroyed_is_dropp
         asio::io_context context;
         quorate::node_options<test_policies> o;
         o.store.disk = &disk;
+        o.store.directory = disk.new_directory();
         o.snapshots.kept = &disk.snapshots;
         o.transport.hub = &hub;
         node.emplace(context.get_executor(), o);

@@ -23,6 +23,7 @@
 #include <quorate/transports/in_process.hpp>
 #include <string>
 #include <support/snapshot_policies.hpp>
+#include <support/temporary_directory.hpp>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -67,6 +68,11 @@ struct test_disk {
     std::function<void(quorate::recovered_log&)> after_open;
     std::function<void(quorate::entry_runs&)> after_load;
     std::function<void(quorate::entry_runs&)> after_read;
+
+    /// A directory that does not exist yet, so that a node finds no records of an earlier start.
+    std::string new_directory() { return root.path() + "/" + std::to_string(++directories); }
+    wal_test::temporary_directory root{wal_test::memory_directory()};
+    int directories = 0;
 };
 
 /// A store on such a disk, with blocking calls as a real one has.
@@ -75,7 +81,7 @@ struct test_store {
     static constexpr std::uint64_t mark_bytes = 4096;
     struct options {
         test_disk* disk = nullptr;
-        std::string directory{};  ///< for the records beside the log; empty: there are none
+        std::string directory{};  ///< for the records beside the log
         quorate::log_stores::system_files files{};
     };
 
@@ -318,6 +324,7 @@ public:
         quorate::node_options<Policies> o;
         o.id = {id};
         o.store.disk = &c.disk(id);
+        o.store.directory = c.disk(id).new_directory();
         o.snapshots.kept = &c.disk(id).snapshots;
         o.transport.hub = &c.hub;
         o.transport.listen = address(id);

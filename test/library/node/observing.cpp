@@ -43,10 +43,8 @@ BOOST_AUTO_TEST_CASE(an_observer_hears_the_life_of_a_node) {
     BOOST_REQUIRE(c.until([&] { return write.calls != 0; }));
     c[1].async_stop([](error_code) {});
     BOOST_REQUIRE(c.until([&] { return c[1].status().state == quorate::run_state::stopped; }));
-    std::string const start =
-        "starting\nthis node cannot record its types and its rule, so a start cannot check them; "
-        "give the options of its log store or snapshot store a `directory`\n";
-    BOOST_TEST(c.text() == start + R"(disk: open
+    BOOST_TEST(c.text() == R"(starting
+disk: open
 waiting
 bootstrapping cluster ef01c509a7caca905a01861c9af18e32; waiting for all its members to answer
 disk: sync

@@ -288,16 +288,6 @@ BOOST_AUTO_TEST_CASE(sessions_and_the_time_survive_a_clean_stop) {
     BOOST_TEST(c.was_told("the disk is full"));
 }
 
-BOOST_AUTO_TEST_CASE(a_node_without_a_directory_says_that_it_cannot_resume) {
-    vault_cluster<resuming> c{1};
-    c.adjust = [](auto& o) { o.store.directory.clear(); };
-    c.launch_all();
-    c.write(5);
-    c.launch(1);
-    BOOST_TEST(c.write(1) == 6);
-    BOOST_TEST(c.was_told("resumes_after_stop has no effect"));
-}
-
 // (rule: stores-have-a-history)
 BOOST_AUTO_TEST_CASE(uncommitted_changes_that_no_snapshot_can_replace_are_refused) {
     vault_cluster<database> c{1};

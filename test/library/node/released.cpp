@@ -13,6 +13,7 @@
 #include <quorate.hpp>
 #include <quorate/log_stores/memory.hpp>
 #include <string>
+#include <string_view>
 #include <support/temporary_directory.hpp>
 #include <tuple>
 #include <utility>
@@ -59,6 +60,18 @@ struct counter {
     void save(writer& out) const { quorate::encode(out, value); }
     void load(reader& in) { quorate::decode(in, value); }
     std::int64_t value = 0;
+};
+
+struct resuming : counter {
+    static constexpr bool loads_in_place = true;
+    static constexpr bool resumes_after_stop = true;
+    void sync_with_token(std::string const&) const {}
+    std::string stored_token() const { return {}; }
+};
+
+struct warnings {
+    void write(std::string_view line, events::severity) { text += line; }
+    std::string text;
 };
 
 struct opened {
@@ -119,6 +132,19 @@ BOOST_AUTO_TEST_CASE(a_log_in_memory_needs_no_directory_for_snapshots) {
     auto const [failed, taken] = result_of<error_code, snapshot_report>(
         context, [&](auto done) { n.async_take_snapshot(done); });
     BOOST_TEST(!failed);
+    result_of<error_code>(context, [&](auto done) { n.async_stop(done); });
+}
+
+BOOST_AUTO_TEST_CASE(a_node_with_a_log_in_memory_says_that_it_cannot_resume) {
+    warnings told;
+    boost::asio::io_context context;
+    auto o = options<in_memory>();
+    o.observer = observers::hints::writing_to(told);
+    node<resuming, in_memory> n{context.get_executor(), o, resuming{}};
+    auto const [bad, report] =
+        result_of<error_code, start_report>(context, [&](auto done) { n.async_join(done); });
+    BOOST_TEST(!bad, report.text);
+    BOOST_TEST(told.text.find("resumes_after_stop has no effect") != std::string::npos);
     result_of<error_code>(context, [&](auto done) { n.async_stop(done); });
 }
 

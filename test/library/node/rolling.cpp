@@ -42,6 +42,7 @@ public:
         typename Node::options o;
         o.id = {id};
         o.store.disk = &this->disk(id);
+        o.store.directory = this->disk(id).new_directory();
         o.snapshots.kept = &this->disk(id).snapshots;
         o.transport.hub = &this->hub;
         o.transport.listen = this->address(id);

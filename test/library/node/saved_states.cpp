@@ -172,7 +172,7 @@ BOOST_FIXTURE_TEST_CASE(a_transfer_to_a_program_with_other_fields_is_refused, ac
     BOOST_TEST(try_write(3, original::command{deposit{1}}).value == 4);
 }
 
-// (rule: stored-bytes-keep-their-type) These stores keep no record of the types.
+// (rule: stored-bytes-keep-their-type) These starts find no record of the types.
 BOOST_FIXTURE_TEST_CASE(peers_whose_commands_have_changed_places_refuse_each_other, accounts) {
     stop(3);
     auto const before = (*this)[1].status().commit;

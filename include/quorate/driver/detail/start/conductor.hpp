@@ -28,10 +28,10 @@
 #include <quorate/driver/detail/pump.hpp>
 #include <quorate/driver/detail/recovery/index_skip.hpp>
 #include <quorate/driver/detail/rules_of.hpp>
+#include <quorate/driver/detail/snapshots/durability.hpp>
 #include <quorate/driver/detail/snapshots/snapshots.hpp>
 #include <quorate/driver/detail/start/bootstrapping.hpp>
 #include <quorate/driver/detail/start/command_scan.hpp>
-#include <quorate/driver/detail/start/directories.hpp>
 #include <quorate/driver/detail/start/identity.hpp>
 #include <quorate/driver/detail/start/initial_state.hpp>
 #include <quorate/driver/detail/start/initial_survey.hpp>
@@ -143,6 +143,7 @@ public:
             r.refusal = {errc::option_invalid,
                          "snapshots_on_demand: needs a durable state machine with sync_commits"};
         if (!r.refusal) r.refusal = snapshots_.check_durability();
+        if (!r.refusal) r.refusal = driver::check_record_directory(options_);
         if (!r.refusal) r.refusal = machine_.hosted().check_initializers();
         // Before the start, only its own options can block an autopilot.
         if (auto const& pilot = says_.board().now().autopilot;
@@ -519,13 +520,6 @@ private:
                 "resumes_after_stop has no effect, because this node has no directory in which to "
                 "record a stop; give the options of a store a `directory` and a file policy "
                 "`files`");
-        if constexpr (!is_hosted<Policies> &&
-                      !log_stores::volatile_log<typename Policies::log_store> &&
-                      !simulating_files<decltype(driver::record_files(options_))>)
-            if (driver::record_directory(options_).empty())
-                warn(
-                    "this node cannot record its types and its rule, so a start cannot check them; "
-                    "give the options of its log store or snapshot store a `directory`");
         if (!is_hosted<Policies> && machine_.traits().should_load_in_place)
             warn(
                 "the state machine has no fields, and a restart applies its commands again; if "
@@ -554,6 +548,9 @@ private:
     [[gnu::cold]] bool check_log(disk_answer& a, type_record_of<Policies>& types,
                                  cluster_id& given_up) {
         a.unusable = identity_.check_role(a.log.identity, options_.witness);
+        if constexpr (needs_record_directory<Policies>)
+            if (!a.unusable)
+                a.unusable = guarded("the file policy", [&] { return types.make_directory(); });
         if (a.unusable) return false;
         if (has_list() && !pilot_->read_origin(*pilot_, a, types, given_up)) return false;
         a.unusable = guarded("the file policy", [&] {

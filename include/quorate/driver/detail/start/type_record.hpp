@@ -76,7 +76,7 @@ struct type_kind {
 
 inline constexpr std::string_view restore_file_name = "restored_from";
 
-/// One file of the record. `read`, `write` and `free_space` block.
+/// One file of the record. `make_directory`, `read`, `write` and `free_space` block.
 template <class Files>
 class record_file {
 public:
@@ -87,6 +87,12 @@ public:
     bool is_used() const { return !directory_.empty(); }
     std::string path() const { return codecs::concat({directory_, "/", name_}); }
 
+    /// Creates the directory if it is missing. `read` reports why an existing one is unusable.
+    [[gnu::cold]] failure make_directory() {
+        std::vector<std::string> names;
+        if (!is_used() || files_.list(directory_, names).code != errc::store_not_found) return {};
+        return files_.make_directory(directory_);
+    }
     /// Leaves `out` empty if there is no file. A damaged one counts as missing: it must not lock
     /// out the right program.
     [[gnu::cold]] failure read(incarnation store, std::vector<recorded_types::alternative>& out) {
@@ -295,6 +301,9 @@ public:
         return restore_file_.free_space();
     }
 
+    /// Call it before any file is read, because a custom store need not create its directory.
+    /// Blocks.
+    [[gnu::cold]] failure make_directory() { return restore_file_.make_directory(); }
     /// Fails with wrong_policies if a recorded type differs from this program's.
     [[gnu::cold]] failure open(incarnation store) {
         if (auto f = commands_.open(store)) return f;
@@ -358,6 +367,7 @@ concept shares_type_record = requires(Options const& o) { o.store.log->types(); 
 
 /// For a node with a log in memory, or with a file policy that does not resolve paths.
 struct no_type_record {
+    static failure make_directory() { return {}; }
     static failure open(incarnation) { return {}; }
     static bool has_matched() { return false; }
     static bool extend_to(std::uint32_t) { return false; }
