@@ -2,6 +2,7 @@
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 """Pauses, crash loops, blocked ports, small disks and power cuts. relay.py has delays."""
 import contextlib
+import errno
 import fcntl
 import os
 import pathlib
@@ -97,11 +98,19 @@ class SmallDisk:
     @contextlib.contextmanager
     def filled(self, free_mib: int) -> Iterator[None]:
         """Another file takes all space but this."""
+        def excess() -> int:
+            return shutil.disk_usage(self.path).free - (free_mib << 20)
+
         filler = self.path / "filler"
         with filler.open("wb") as file:
-            size = shutil.disk_usage(self.path).free - (free_mib << 20)
-            assert size > 0, f"the disk already has less than {free_mib} MiB free"
-            os.posix_fallocate(file.fileno(), 0, size)
+            assert excess() > 0, f"the disk already has less than {free_mib} MiB free"
+            while (size := excess()) > 0:
+                try:
+                    os.posix_fallocate(file.fileno(), 0, size)
+                    break
+                except OSError as error:  # the server may have taken space since it was measured
+                    if error.errno != errno.ENOSPC:
+                        raise
         try:
             yield
         finally:
