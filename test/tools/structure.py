@@ -58,8 +58,7 @@ class Ban(enum.Enum):
 EXCEPTIONS = {
     Ban.VIRTUAL: "error_category.hpp",
     Ban.TYPE_ERASURE: "autopilot.hpp catalog*.hpp cataloging/ client*.hpp host*.hpp hosting/ "
-                      "node/detail/context_thread.hpp node/detail/leader_supervisor.hpp piloting/ "
-                      "server.hpp service/ with_tls.hpp",
+                      "node/detail/context_thread.hpp piloting/ server.hpp service/ with_tls.hpp",
     Ban.TIMERS: "node/detail/leader_supervisor.hpp service/",
     Ban.REAL_TIME: "clocks/ driver/detail/recovery/lone_start.hpp machines/sessions.hpp observers/ "
                    "service/ testing/transport_suite.hpp transports/",

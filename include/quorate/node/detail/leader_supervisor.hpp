@@ -4,7 +4,6 @@
 #define QUORATE_NODE_DETAIL_LEADER_SUPERVISOR_HPP
 
 #include <algorithm>
-#include <boost/asio/any_io_executor.hpp>
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/bind_executor.hpp>
 #include <boost/asio/cancellation_signal.hpp>
@@ -32,6 +31,7 @@ namespace quorate::inline v1::service {
 template <class Node, class Work>
 class leader_supervisor : public std::enable_shared_from_this<leader_supervisor<Node, Work>> {
     using clock = std::chrono::steady_clock;
+    using strand = boost::asio::strand<typename Node::executor_type>;
     static constexpr clock::duration pause_min = std::chrono::milliseconds{100};
     static constexpr clock::duration pause_max = std::chrono::seconds{5};
 
@@ -128,8 +128,8 @@ private:
     Node& node_;
     Work work_;
     driver::operation_ptr<error_code> stopped_;
-    boost::asio::any_io_executor strand_;
-    boost::asio::steady_timer timer_;
+    strand strand_;
+    typename boost::asio::steady_timer::rebind_executor<strand>::other timer_;
     boost::asio::cancellation_signal cancel_;
     office office_;            ///< it does not change during a run
     bool is_leading_ = false;  ///< the wait for the end of `office_` is pending
