@@ -565,10 +565,10 @@ BOOST_AUTO_TEST_CASE(a_survivor_goes_on_alone_in_a_cluster_of_its_own) {
 BOOST_AUTO_TEST_CASE(a_report_fills_the_copy_of_reachable_that_its_encoding_has) {
     cluster c{1};
     BOOST_REQUIRE(c.start());
-    outcome_of_call<quorate::membership_report<quorate::majority>> report;
-    c[1].async_membership(report.handler());
-    BOOST_REQUIRE(c.until([&] { return report.calls != 0; }));
-    BOOST_TEST((report.value.members[0].answers == quorate::reachability::yes));
+    outcome_of_call<report> asked;
+    c[1].async_membership(asked.handler());
+    BOOST_REQUIRE(c.until([&] { return asked.calls != 0; }));
+    BOOST_TEST((asked.value.members[0].answers == quorate::reachability::yes));
 }
 
 BOOST_AUTO_TEST_SUITE_END()
