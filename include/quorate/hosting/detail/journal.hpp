@@ -293,8 +293,8 @@ private:
     void replace_state(group_image& image, base_state state) {
         if (state) write(image.group, *state);
         live_ -= group_image::weight_of(image.state);
+        live_ += group_image::weight_of(state);
         image.state = std::move(state);
-        live_ += group_image::weight_of(image.state);
     }
     /// Writes the entries of the image from `first` on.
     void write_entries(group_image const& image, log_index first) {
