@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Measures the replicated clock and deadlines, in under five minutes (doc/speed.md).
+"""Measures the replicated clock and deadlines, in under five minutes (README.md).
 
 BIN has the program bench_deadlines. Each cluster has three processes, which sync their logs. Exits
 with 3 if a figure is out of bounds (bounds.py). Needs Linux, and an otherwise idle system."""

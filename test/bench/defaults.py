@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Measures nodes and servers with default options, beside release 0.4 (doc/speed.md).
+"""Measures nodes and servers with default options, beside release 0.4 (README.md).
 
 It builds the programs of both versions in build/defaults, and exits with 3 if a figure misses its
 goal. Small sizes have no goals. It needs Linux, and a system that runs nothing else; the large

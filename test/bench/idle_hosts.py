@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Measures the TCP payload that idle hosts with a catalog send (doc/speed.md). Needs `ss`."""
+"""Measures the TCP payload that idle hosts with a catalog send (README.md). Needs `ss`."""
 import argparse
 import re
 import statistics

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Measures snapshots of a large state, and large commands, in about two minutes (doc/speed.md).
+"""Measures snapshots of a large state, and large commands, in about two minutes (README.md).
 
 BIN has the programs stock, bench_cow_stock and bench_service. Exits with 3 if a figure is out of
 bounds (bounds.py). Needs Linux, and a system that runs nothing else."""

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # Copyright (c) 2026 the quorate authors.
 # Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
-"""Compares the write rates of shard_server with --threads 2 and --threads 1 (doc/speed.md).
+"""Compares the write rates of shard_server with --threads 2 and --threads 1 (README.md).
 
 BIN has shard_server. One host runs groups of a single replica, and has a catalog. This script is
 the client. It sends prepared frames, and checks the replies in bulk, so it takes little CPU time.
