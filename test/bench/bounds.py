@@ -22,7 +22,7 @@ class Bound:
         return f"at least {self.least:g}" if self.most == math.inf else f"at most {self.most:g}"
 
 
-# Commits per CPU second relative to raft-rs, by the commands in flight: 0.82, 1.63 and 1.56 on a
+# Commits per CPU second relative to raft-rs, by the commands in flight: 0.77, 1.64 and 1.71 on a
 # Xeon, and 0.8, 2.2 and 2.1 on an EPYC.
 RAW_RATE = {1: Bound(least=0.7), 64: Bound(least=1.4), 1024: Bound(least=1.3)}
 
