@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <memory>
 #include <quorate/driver/detail/members/rule_keeper.hpp>
+#include <quorate/error_category.hpp>
 #include <quorate/membership/detail/configuration_text.hpp>
 #include <quorate/membership/detail/deciders.hpp>
 #include <quorate/membership/report.hpp>
