@@ -10,7 +10,9 @@
 namespace quorate::inline v1::codecs {
 
 inline std::filesystem::path to_path(std::string const& utf8) {
-#ifdef __cpp_lib_char8_t
+#ifndef _WIN32
+    return utf8;
+#elif defined(__cpp_lib_char8_t)
     return std::u8string{utf8.begin(), utf8.end()};
 #else  // -fno-char8_t
     return std::filesystem::u8path(utf8);

@@ -348,7 +348,7 @@ void running_engine<Policies>::start_job(lane which) {
     if constexpr (allows_snapshot_thread<Policies>)
         if (!options_.disk && !replica_.needs_machine_executor(which) &&
             replica_.is_library_job(which))
-            if (auto const thread = threads_.start(which, link_.executor().context()))
+            if (auto const thread = threads_.start(which, link_.executor()))
                 return boost::asio::post(*thread, std::move(job));
     if (where) boost::asio::post(*where, std::move(job));
     else boost::asio::post(link_.executor(), std::move(job));

@@ -3,7 +3,9 @@
 #ifndef QUORATE_DRIVER_DETAIL_SNAPSHOTS_SNAPSHOT_THREADS_HPP
 #define QUORATE_DRIVER_DETAIL_SNAPSHOTS_SNAPSHOT_THREADS_HPP
 
+#include <boost/asio/execution/context.hpp>
 #include <boost/asio/io_context.hpp>
+#include <boost/asio/query.hpp>
 #include <boost/asio/thread_pool.hpp>
 #include <boost/core/no_exceptions_support.hpp>
 #include <boost/system/system_error.hpp>
@@ -50,11 +52,14 @@ inline bool has_locks([[maybe_unused]] boost::asio::io_context& context) {
 /// starts with its first job. Used on the node's strand.
 class snapshot_threads {
 public:
-    /// The thread for this lane. Nothing if `home` has no locks, or if starting a thread throws.
-    std::optional<blocking_executor> start(lane which, boost::asio::io_context& home) {
+    /// The thread for this lane. Nothing if the context of `home` has no locks, or if starting a
+    /// thread throws.
+    std::optional<blocking_executor> start(lane which,
+                                           boost::asio::io_context::executor_type const& home) {
+        auto& context = boost::asio::query(home, boost::asio::execution::context);
         auto& pool = which == lane::save ? saving_ : transferring_;
         BOOST_TRY {
-            if (!pool && has_locks(home)) pool = std::make_unique<boost::asio::thread_pool>(1U);
+            if (!pool && has_locks(context)) pool = std::make_unique<boost::asio::thread_pool>(1U);
         }
         BOOST_CATCH(boost::system::system_error const&) { return std::nullopt; }
         BOOST_CATCH_END
