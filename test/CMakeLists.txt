@@ -82,7 +82,7 @@ if(NOT WIN32)  # a shell script makes the certificates
     set(threaded library/host/errors.cpp library/host/groups.cpp library/host/backups.cpp
         library/host/admin_server.cpp library/host/server.cpp library/host/catalog.cpp)
     quorate_suite(hosts 1200 library/host EXCEPT ${replaces_new}
-        LINK quorate::catalog quorate::service ${tls}
+        LINK quorate::catalog quorate::compiled quorate::service ${tls}
         TSAN ${threaded})
 endif()
 quorate_suite(net 300 library/net support/preloaded.cpp LINK ${tls} ${CMAKE_DL_LIBS}
