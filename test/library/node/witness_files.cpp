@@ -64,10 +64,21 @@ struct with_witness : three_nodes {
             [](error_code ec, quorate::start_report const& r) { BOOST_TEST(!ec, r.text); });
         return *nodes.back();
     }
-    /// Restarts the stopped witness, and waits until it has the leader's log.
+    /// Whether the witness has acknowledged the leader's whole log, which is then on its disk.
+    bool has_acknowledged() {
+        std::optional<bool> result;
+        nodes[0]->async_membership([&](error_code ec, auto const& report) {
+            result = !ec && report.members.at(2).match == report.last_index;
+        });
+        BOOST_REQUIRE(run_until([&] { return result.has_value(); }));
+        return result.value_or(false);
+    }
+    /// Restarts the stopped witness, and waits until it has applied and stored the leader's log. It
+    /// may apply an entry that the servers have committed before it stores it.
     quorate::node_status catch_up() {
         auto const& n = open(3);
         BOOST_REQUIRE(run_until([&] { return n.status().applied == nodes[0]->status().commit; }));
+        BOOST_REQUIRE(run_until([&] { return has_acknowledged(); }));
         return n.status();
     }
 
