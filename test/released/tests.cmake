@@ -8,7 +8,7 @@ if(NOT WIN32 AND NOT QUORATE_SANITIZE)
     quorate_check(released_programs 900 "${here}/released/programs" changed "${CMAKE_CXX_COMPILER}")
     quorate_check(released_pages 600 "${here}/released/commands"
         <stock> <stock2> <stock_tls> <stock_client> <shard_server> <live_counter> <locks>
-        <locks_elect> <quorate_witness> <quoratectl> <raw_cluster> <raw_server> <tls_cluster>)
+        <locks_elect> <quorate_witness> <quoratectl> <raw_cluster> <raw_server>)
     quorate_check(released_data 600 "${here}/released/stored.py"
         <stock2> <locks> <shard_server> <quoratectl>)
     if(LINUX)  # for raw_server
