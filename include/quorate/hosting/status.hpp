@@ -129,7 +129,7 @@ namespace quorate::inline v1::hosting {
 /// What a host knows of one replica.
 struct replica_status {
     group_id group;
-    std::optional<node_status> node{};  ///< none while it starts, or if it cannot
+    std::optional<node_status> node{};  ///< none if it is starting, ending or cannot start
     std::string why_not{};              ///< why it cannot start; empty otherwise
     std::vector<node_id> absent{};      ///< the hosts that have said that they lack the group
 };

@@ -1,5 +1,6 @@
 // Copyright (c) 2026 the quorate authors.
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
+#include <atomic>
 #include <boost/asio/bind_cancellation_slot.hpp>
 #include <boost/asio/cancellation_signal.hpp>
 #include <boost/asio/post.hpp>
@@ -243,6 +244,53 @@ BOOST_AUTO_TEST_CASE(creating_a_group_again_restarts_its_stopped_node) {
     BOOST_TEST(at(1).status().stopped == 1U);
     BOOST_TEST(eventually([&] { return !create(1, {7}, members({1})); }));
     BOOST_TEST(read(1, {7}).all == std::set<std::uint64_t>{5});
+}
+
+BOOST_AUTO_TEST_CASE(a_node_that_its_host_stops_is_no_trouble) {
+    configure = [](auto& o) {
+        o.store.direct_writes = false;  // a direct sync needs no thread of the disk
+        o.node.core.election_timeout = patience;
+    };
+    open_all(1);
+    BOOST_REQUIRE(!create(1, {7}, members({1})));
+    BOOST_REQUIRE(write(1, {7}, 5));
+    auto const node = at(1).find({7});
+
+    // The drop cannot finish while both threads of the disk wait.
+    std::promise<void> release;
+    auto const released = release.get_future().share();
+    for (int i = 0; i < 2; ++i) boost::asio::post(disk, [released] { released.wait(); });
+    auto drop = started([&](auto h) { at(1).async_drop({7}, std::move(h)); });
+    BOOST_REQUIRE(eventually([&] { return node->status().state == run_state::stopped; }));
+    auto const status = at(1).status();
+    BOOST_TEST(status.groups == 1U);
+    BOOST_TEST(status.stopped == 0U);
+    release.set_value();
+    BOOST_TEST(!result_of(drop));
+}
+
+BOOST_AUTO_TEST_CASE(a_node_that_its_host_cannot_stop_is_reported) {
+    configure = [this](auto& o) {
+        o.machine = disk.get_executor();
+        o.node.core.election_timeout = 200ms;
+        o.node.core.heartbeat_interval = 20ms;
+    };
+    open_all(1);
+    BOOST_REQUIRE(!create(1, {7}, members({1})));
+    BOOST_REQUIRE(write(1, {7}, 5));
+
+    std::promise<void> release;
+    auto const is_stuck = std::make_shared<std::atomic<bool>>();
+    auto const wait = [is_stuck, released = release.get_future().share()](numbers const&) {
+        *is_stuck = true;
+        released.wait();
+    };
+    at(1).find({7})->async_read(wait, [](error_code) {});
+    BOOST_REQUIRE(eventually([&] { return is_stuck->load(); }));
+    auto drop = started([&](auto h) { at(1).async_drop({7}, std::move(h)); });
+    BOOST_TEST(eventually([&] { return at(1).status().stopped == 1; }));
+    release.set_value();
+    BOOST_TEST(!result_of(drop));
 }
 
 BOOST_AUTO_TEST_CASE(a_creation_waits_for_a_host_that_declines_and_can_be_cancelled) {

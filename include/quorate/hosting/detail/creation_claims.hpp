@@ -119,8 +119,7 @@ class creation_claims {
         }
         if (refusal.code != errc::wrong_cluster || r.plan || r.at != replica_stage::running) return;
         set_type::end_creations(r, {errc::change_in_progress, transports::printable(refusal.text)});
-        r.intent.must_restart = true;
-        set().stop(r);
+        set().stop_to_restart(group, r);
     }
 };
 

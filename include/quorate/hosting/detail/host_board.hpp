@@ -26,6 +26,7 @@ public:
         std::shared_ptr<Node> node;   ///< null while it starts, or if it cannot
         std::string why_not;          ///< why it cannot start; empty otherwise
         std::vector<node_id> absent;  ///< the hosts that have said that they lack the group
+        bool is_ending = false;       ///< the host stops the node, to drop or restart the replica
     };
 
     explicit host_board(node_id id) { host_.id = id; }
@@ -72,7 +73,7 @@ public:
         return {l->client_address, l->admin_address, l->program_version};
     }
     /// The first `limit` replicas above `after`. Takes the lock for one group at a time, so that
-    /// the strand never waits long.
+    /// the strand never waits long. A replica whose node the host is ending has no `node`.
     std::vector<replica_status> replicas(group_id after, std::size_t limit) const {
         std::vector<replica_status> found;
         while (found.size() < limit) {
@@ -82,8 +83,10 @@ public:
             after = at->first;
             auto e = at->second;
             lock.unlock();
-            found.push_back({after, e.node ? std::optional{e.node->status()} : std::nullopt,
-                             std::move(e.why_not), std::move(e.absent)});
+            auto node = e.node ? std::optional{e.node->status()} : std::nullopt;
+            // The host may have stopped the node since the entry was copied.
+            if (node && run_state::running < node->state && !keeps(after, e.node)) node.reset();
+            found.push_back({after, std::move(node), std::move(e.why_not), std::move(e.absent)});
         }
         return found;
     }
@@ -109,7 +112,14 @@ public:
         auto& e = entries_[group];
         e.node.swap(node);
         e.why_not = std::move(why_not);
+        e.is_ending = false;
         if (!e.node) e.absent.clear();
+    }
+    /// Set it before the node is asked to stop. `put` clears it.
+    void set_ending(group_id group, bool is_ending) {
+        std::lock_guard const lock{guard_};
+        auto const e = entries_.find(group);
+        if (e != entries_.end()) e->second.is_ending = is_ending;
     }
     void erase(group_id group) {
         std::unique_lock lock{guard_};
@@ -129,6 +139,11 @@ public:
     }
 
 private:
+    bool keeps(group_id group, std::shared_ptr<Node> const& node) const {
+        auto const e = entry_of(group);
+        return e && e->node == node && !e->is_ending;
+    }
+
     group_id hidden_;
     mutable std::mutex guard_;  ///< protects the members below
     host_status host_;

@@ -59,8 +59,9 @@ struct hosted_replica {
     std::unique_ptr<destruction_state> destruction;
     /// Runs while a leader may act on this replica's answer to its question.
     std::unique_ptr<timer_type> invitation;
-    log_index invited_at;               ///< of that leader's newest configuration
-    std::unique_ptr<timer_type> grace;  ///< delays the replacement of a joiner
+    log_index invited_at;  ///< of that leader's newest configuration
+    /// Delays the replacement of a joiner, or the report that the node does not stop.
+    std::unique_ptr<timer_type> grace;
     /// After `came_second`, the creators wait this long for the group to name the replica.
     std::unique_ptr<timer_type> admission;
     replica_stage at = replica_stage::stopped;

@@ -140,7 +140,7 @@ public:
         if (op) r->droppers.push_back(std::move(op));
         r->intent.must_drop = true;
         if (r->at == stage::stopped) drop_now(group, *r);
-        else stop(*r);
+        else stop(group, *r);
     }
 
     // ---- for a catalog
@@ -169,8 +169,7 @@ public:
         if (!r || is_closing_) return false;
         if (r->at == stage::running) {
             interruptions_[group] = std::move(must_drop);
-            r->intent.must_restart = true;
-            stop(*r);
+            stop_to_restart(group, *r);
             return true;
         }
         if (r->at != stage::stopped) return false;
@@ -230,13 +229,13 @@ public:
             r.hands_over = true;
             ++handing_over_;
             host_.over->pace([self = this->shared_from_this(), g = group] {
-                if (auto* const leader = self->find(g)) self->stop(*leader);
+                if (auto* const leader = self->find(g)) self->stop(g, *leader);
             });
         }
     }
     void stop_all() {
         is_closing_ = true;
-        for (auto& each : replicas_) stop(each.second);
+        for (auto& [group, r] : replicas_) stop(group, r);
     }
     /// Ends all calls with `why`, or destroys them uncalled if the execution context is gone.
     /// Afterwards no handler touches the host.
@@ -509,7 +508,7 @@ private:
         // Once the other members are removed, the node runs only to tell them so. Nobody finds it.
         if (!is_doomed || !is_only_member(r.node->status())) host_.board.put(group, r.node);
         note_started(r);
-        if (r.intent.must_drop || is_closing_) stop(r);
+        if (r.intent.must_drop || is_closing_) stop(group, r);
         else follow_plan(group, r);
         if (is_doomed) this->resume_destruction(group, r);
         host_.on_progress();
@@ -543,26 +542,33 @@ private:
             r.plan.reset();
             return end_creations(r, {errc::change_in_progress, bad.text});
         }
-        r.intent.must_restart = true;
-        stop(r);
+        stop_to_restart(group, r);
     }
 
     // ---- stopping and dropping
 
-    void stop(replica& r) {
+    void stop(group_id group, replica& r) {
         if (r.at != stage::running && (r.at != stage::starting || !is_closing_)) return;
         r.at = stage::stopping;
+        if (!is_closing_) {  // the replica is dropped or restarted, which needs no operator
+            host_.board.set_ending(group, true);
+            after(r.grace, 10 * clocks::capped(host_.options.node.core.election_timeout), group,
+                  &replica_set::report_slow_stop);
+        }
         ask<driver::requests::stop>(r, [](error_code) {});
+    }
+    /// A node cannot stop while its state machine is stuck.
+    void report_slow_stop(group_id group, replica&) { host_.board.set_ending(group, false); }
+    void stop_to_restart(group_id group, replica& r) {
+        r.intent.must_restart = true;
+        stop(group, r);
     }
     /// The wait for the removal also ends, with an error, when the node has stopped. The node
     /// restarts unless it is still removed then.
     void on_removed(group_id group, replica& r, error_code ec) {
         if (!ec && r.at == stage::running && is_invited(r, r.node->status()))
             return wait(group, r, is_in_its_group, &replica_set::on_admitted_again);
-        if (!ec && r.at == stage::running) {
-            r.intent.must_restart = true;
-            stop(r);
-        }
+        if (!ec && r.at == stage::running) stop_to_restart(group, r);
         on_stopped(group, r, {});
     }
     void on_admitted_again(group_id group, replica& r, error_code ec) {
@@ -582,11 +588,10 @@ private:
     static bool is_invited(replica const& r, node_status const& s) {
         return r.invitation && s.configured_at <= r.invited_at;
     }
-    void end_invitation(group_id, replica& r) {
+    void end_invitation(group_id group, replica& r) {
         r.invitation.reset();
         if (r.at != stage::running || !has_left_its_group.holds(r.node->status(), 0)) return;
-        r.intent.must_restart = true;
-        stop(r);
+        stop_to_restart(group, r);
     }
 
     /// Waits if the node is still stopping.
@@ -616,7 +621,8 @@ private:
             restart(group, r, last);
         } else {
             end_creations(r, why);
-            host_.board.put(group, r.node);
+            // A replica that is being dropped keeps its mark on the board.
+            if (fate != replica_fate::drop) host_.board.put(group, r.node);
             host_.over->forget(group);
             if (fate == replica_fate::drop) drop_now(group, r);
         }

@@ -93,7 +93,8 @@ BOOST_AUTO_TEST_CASE(the_bodies_keep_their_released_fields) {
     write_replica(out, {.group = {7}}, {}, {});
     write_replica(out, {.group = {8}, .node = s}, {}, {});
     BOOST_TEST(out.take_value() ==
-               R"({"group":7,"trouble":null,"text":"it is starting"},{"group":8,"cluster":null,)"
+               R"({"group":7,"trouble":null,"text":"it is starting or stopping"},)"
+               R"({"group":8,"cluster":null,)"
                R"("state":"running","role":"follower","term":0,"leader":1,"resting":false,)"
                R"("commit":0,"applied":0,"level":null,"level_known":null,"changing":null,)"
                R"("members":[],"trouble":null,"text":null,"system":null,"exposed":null,)"

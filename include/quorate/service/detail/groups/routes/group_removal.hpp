@@ -132,7 +132,7 @@ inline std::optional<cluster_answer> decide_drop(removal_request r,
                            (replica.node && replica.node->state == run_state::waiting);
     if (!is_unused && !r.force && !replica.node)
         return cluster_answer{answer_kind::try_again, errc::not_running,
-                              name + " is starting; try again"};
+                              name + " is starting or stopping; try again"};
     // A group that has lost one replica looks like an orphan during each election.
     if (!is_unused && !r.force && seems_orphan)
         return cluster_answer{answer_kind::try_again, errc::no_leader,

@@ -93,7 +93,8 @@ inline payloads::replica to_message(node_status const& s, std::optional<cluster_
 inline void write_replica(json_writer& out, hosting::replica_status const& r,
                           std::optional<cluster_view> const& view,
                           std::span<link_status const> links) {
-    auto m = r.node ? to_message(*r.node, view) : payloads::replica{.text = "it is starting"};
+    auto m = r.node ? to_message(*r.node, view)
+                    : payloads::replica{.text = "it is starting or stopping"};
     m.group = r.group.value;
     if (auto const found = hosting::trouble_of(r, links)) {
         m.trouble = to_string(found->what);
