@@ -70,6 +70,19 @@ BOOST_AUTO_TEST_CASE(a_program_that_shares_a_file_with_nobody_is_waited_for) {
     BOOST_TEST(names_in(dir.path()) == name_list{"renamed"}, boost::test_tools::per_element());
 }
 
+BOOST_AUTO_TEST_CASE(a_directory_is_replaced_only_if_it_is_empty) {
+    temporary_directory const directory;
+    auto const from = directory.path() + "/from";
+    auto const to = directory.path() + "/to";
+    std::filesystem::create_directories(from + "/new");
+    std::filesystem::create_directories(to + "/old");
+    windows_files files;
+    BOOST_TEST(!!files.rename(from, to));
+    BOOST_TEST(std::filesystem::remove(to + "/old"));
+    BOOST_TEST(!files.rename(from, to));
+    BOOST_TEST(std::filesystem::exists(to + "/new"));
+}
+
 BOOST_AUTO_TEST_CASE(a_list_ends_what_a_crash_has_left) {
     temporary_directory dir;
     auto const at = [&](char const* name) { return dir.path() + "/" + name; };

@@ -110,6 +110,7 @@ private:
     static std::wstring replaced_name(std::wstring_view aside);
     static bool take_back(std::wstring const& aside, std::wstring const& name);
     static bool is_unknown(::DWORD error);
+    static bool is_directory(::DWORD attributes);
     static std::uint64_t id_of(::HANDLE f);
     static bool has_lost_name(file const& f);
     static failure open_regular(std::string const& path, ::DWORD access, ::DWORD how,
@@ -292,6 +293,12 @@ inline bool windows_files::is_unknown(::DWORD error) {
            error == ERROR_NOT_SUPPORTED || error == ERROR_CALL_NOT_IMPLEMENTED;
 }
 
+/// False for a link, and for `INVALID_FILE_ATTRIBUTES`.
+inline bool windows_files::is_directory(::DWORD attributes) {
+    ::DWORD const kind = FILE_ATTRIBUTE_DIRECTORY | FILE_ATTRIBUTE_REPARSE_POINT;
+    return (attributes & kind) == FILE_ATTRIBUTE_DIRECTORY;
+}
+
 /// Opens a file so that its new name is on the disk when the call returns that gives it.
 inline ::HANDLE windows_files::create_to_rename(std::string const& path) {
     return create(path, DELETE | SYNCHRONIZE | FILE_READ_ATTRIBUTES, OPEN_EXISTING,
@@ -341,13 +348,17 @@ inline ::DWORD windows_files::remove(::HANDLE f, std::string const& path) {
 }
 
 /// Renames an open file to a name whose file others have open, in two steps. Gives the error, or 0.
+/// As on POSIX systems, a directory is replaced only if it is empty.
 inline ::DWORD windows_files::replace(::HANDLE f, std::string const& to) {
+    auto const name = to_system(to);
+    if (is_directory(::GetFileAttributesW(name.c_str())))
+        return ::RemoveDirectoryW(name.c_str()) ? give_name(f, name) : ::GetLastError();
     file const old{create_to_rename(to), to};
     if (!old.handle()) return ::GetLastError();
     if (auto const error = set_aside(old.handle(), to, replaced_suffix)) return error;
-    auto const error = give_name(f, to_system(to));
+    auto const error = give_name(f, name);
     if (error == 0) remove(old.handle(), to);
-    else give_name(old.handle(), to_system(to));
+    else give_name(old.handle(), name);
     return error;
 }
 
@@ -373,8 +384,7 @@ inline failure windows_files::remove(std::string const& path) {
     if (!f.handle() || !::GetFileInformationByHandle(f.handle(), &found))
         return windows_error(path, "remove", ::GetLastError());
     // A directory with files in it would lose its name, and then stay.
-    ::DWORD const kind = FILE_ATTRIBUTE_DIRECTORY | FILE_ATTRIBUTE_REPARSE_POINT;
-    if ((found.dwFileAttributes & kind) == FILE_ATTRIBUTE_DIRECTORY)
+    if (is_directory(found.dwFileAttributes))
         return {errc::store_io, path + ": is a directory, but must be a regular file"};
     auto const error = remove(f.handle(), path);
     return error == 0 ? failure{} : windows_error(path, "remove", error);
