@@ -7,7 +7,7 @@
 #include <programs/kv/server/event_rate.hpp>
 #include <quorate/node/policies.hpp>
 #include <quorate/service/detail/flags/complete_options.hpp>
-#include <quorate/service/detail/flags/standard_flags.hpp>
+#include <quorate/service/detail/flags/serve_flags.hpp>
 #include <quorate/service/detail/offline/piped_backup.hpp>
 #include <quorate/service/detail/offline/progress_line.hpp>
 #include <quorate/service/detail/offline/recover.hpp>
@@ -46,19 +46,19 @@ BOOST_AUTO_TEST_CASE(a_process_reads_its_flags_and_ends_with_their_exit_code) {
         for (auto& word : words) argv.push_back(word.data());
         process_options options;
         program_names const names{"server"};
-        auto const parse = [&](std::vector<std::string> const& arguments) {
-            flag_table flags;
-            add_start_flags(flags, options, names);
-            auto const error = flags.parse(arguments, options.help);
-            return error.empty() ? complete_options(options) : error;
-        };
+        server_settings settings{serve_flags(options, names, false, {})};
         auto const run = [](server_log& log) {
             log.info("it runs");
             return 7;
         };
         return process_main<quorate::default_policies>(
             static_cast<int>(argv.size()), argv.data(), options,
-            {names, "", parse, quorate::backups::state_versions::of<quorate_test::counter>(), run});
+            {.names = names,
+             .help = "",
+             .versions = quorate::backups::state_versions::of<quorate_test::counter>(),
+             .run = run,
+             .settings = &settings,
+             .complete = [&] { return complete_options(options); }});
     };
     BOOST_TEST(exit_code({"--join"}) == 7);
     BOOST_TEST(exit_code({"--no-such-flag"}) == 2);

@@ -184,10 +184,11 @@ BOOST_AUTO_TEST_CASE(a_durable_log_is_refused_until_one_of_the_stores_has_a_dire
         edited.configure = c.configure;
         edited.disk(1).kept = c.disk(1).kept;
         edited.launch_all();
-        BOOST_TEST(edited.stops_with(1, "/new/records/command_types says"));
+        BOOST_TEST(edited.stops_with(1, "records/command_types says"));
     }
 }
 
+#ifndef _WIN32  // A link needs a privilege there.
 BOOST_AUTO_TEST_CASE(a_directory_that_cannot_be_created_fails_the_start) {
     wal_test::temporary_directory const root;
     std::filesystem::create_directory_symlink(root.path() + "/unmounted", root.path() + "/link");
@@ -197,6 +198,7 @@ BOOST_AUTO_TEST_CASE(a_directory_that_cannot_be_created_fails_the_start) {
     BOOST_TEST(c.stops_with(1, "link"));
     BOOST_TEST((c.failure_of(1) == errc::store_io));
 }
+#endif
 
 // ---- records beside the snapshots
 
@@ -211,7 +213,7 @@ BOOST_AUTO_TEST_CASE(the_first_run_records_the_types_beside_the_snapshots) {
     custom_cluster<unsigned_counter> edited{1, root.path()};
     edited.disk(1).kept = first.disk(1).kept;
     edited.launch_all();
-    BOOST_TEST(edited.stops_with(1, "/1/command_types says"));
+    BOOST_TEST(edited.stops_with(1, "1/command_types says"));
     BOOST_TEST((edited.failure_of(1) == errc::wrong_policies));
 }
 

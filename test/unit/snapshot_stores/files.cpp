@@ -72,8 +72,10 @@ BOOST_AUTO_TEST_CASE(a_directory_that_was_removed_is_made_again) {
     BOOST_REQUIRE(!store.open().second);
     std::filesystem::remove_all(path);
     auto const received = make_sample(10, 250);
-    real_store::draft d;
-    BOOST_TEST(!store.receive(received.head, received.id().digest, d));
+    {
+        real_store::draft d;  // Windows cannot remove the directory while this is open
+        BOOST_TEST(!store.receive(received.head, received.id().digest, d));
+    }
     std::filesystem::remove_all(path);
     BOOST_TEST(!save_sample(store, make_sample(20, 250)).second);
     BOOST_TEST(real_store({path, {}}).open().first.whole.size() == 1U);
