@@ -15,6 +15,7 @@
 #include <quorate/backups/stream.hpp>
 #include <string>
 #include <support/http_caller.hpp>
+#include <support/local_users.hpp>
 #include <support/lone_node.hpp>
 #include <thread>
 #include "three_nodes.hpp"
@@ -45,9 +46,7 @@ struct operated {
         node.emplace(context.get_executor(),
                      quorate_test::lone_node_options(directory.path(), disk));
         o.listen = "0";
-#ifndef __linux__
-        o.trust_network = true;  // the system does not tell who has connected
-#endif
+        if (!quorate_test::system_tells_local_users()) o.trust_network = true;
         o.log = [this](std::string_view line) {
             std::lock_guard const lock{guard};
             lines.append(line).append("\n");

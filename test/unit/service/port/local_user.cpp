@@ -6,6 +6,7 @@
 #include <quorate/service/detail/http/guard.hpp>
 #include <quorate/service/detail/port/local_user.hpp>
 #include <string>
+#include <support/local_users.hpp>
 #include <vector>
 
 // (rule: only-the-owner-administers)
@@ -22,9 +23,11 @@ BOOST_AUTO_TEST_CASE(only_an_open_socket_has_a_user) {
     client.connect(port.local_endpoint());
     auto const accepted = port.accept();
     auto const ends = ends_of(accepted);
-    BOOST_TEST((user_of(ends) == local_user::owner));
+    auto const expected =
+        quorate_test::system_tells_local_users() ? local_user::owner : local_user::unknown;
+    BOOST_TEST((user_of(ends) == expected));
     client.shutdown(tcp::socket::shutdown_send);
-    BOOST_TEST((user_of(ends) == local_user::owner));
+    BOOST_TEST((user_of(ends) == expected));
 
     // The kernel attributes these sockets to root, or to whoever listens.
     client.close();
