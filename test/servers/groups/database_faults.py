@@ -90,6 +90,8 @@ def recovery(trial: Trial) -> None:
     exits(host, "--lost 2 --lost 3 --lost 4 --recover", 0, f"{len(own)} groups recovered")
     host.start().await_open()
     trial.ctl("catalog rebuild gone 2,3,4 force", [1])
+    until("its groups to lead", lambda: host.status()["leading"] == len(own), PATIENCE)
+    trial.ctl("open", [1], 0, f"opened {len(own)} groups")  # they would wait for more hosts
     in_parallel([host], [write for write in trial.writes if write[0] in own], check)
 
 
