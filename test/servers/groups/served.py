@@ -94,7 +94,9 @@ def life_of_one_host(trial: Trial) -> None:
             expect(re.search(f"\n{pattern}", metrics), pattern)
         until("/ready", lambda: run("curl", "-s", f"{monitor}/ready") == "ready\n")
         access.write_text(f"bob admin token {'b' * 32}\n")
-        until("the reload", lambda: write().endswith("401"))
+        # The reload would close the connection of a write that is under way.
+        until("the reload", lambda: "the credentials were reloaded" in host.output())
+        expect(write().endswith("401"), "the old token still works")
         host.stop()
         expect(manager.recv(1000) == b"STOPPING=1", "the stop")
     lines = [json.loads(line) for line in host.output().splitlines()]
