@@ -184,7 +184,8 @@ BOOST_AUTO_TEST_CASE(a_durable_log_is_refused_until_one_of_the_stores_has_a_dire
         edited.configure = c.configure;
         edited.disk(1).kept = c.disk(1).kept;
         edited.launch_all();
-        BOOST_TEST(edited.stops_with(1, "records/command_types says"));
+        auto const folder = std::filesystem::path{"/new/records"}.make_preferred().string();
+        BOOST_TEST(edited.stops_with(1, folder + "/command_types says"));
     }
 }
 
@@ -213,7 +214,8 @@ BOOST_AUTO_TEST_CASE(the_first_run_records_the_types_beside_the_snapshots) {
     custom_cluster<unsigned_counter> edited{1, root.path()};
     edited.disk(1).kept = first.disk(1).kept;
     edited.launch_all();
-    BOOST_TEST(edited.stops_with(1, "1/command_types says"));
+    auto const folder = std::filesystem::path{"/1"}.make_preferred().string();
+    BOOST_TEST(edited.stops_with(1, folder + "/command_types says"));
     BOOST_TEST((edited.failure_of(1) == errc::wrong_policies));
 }
 
