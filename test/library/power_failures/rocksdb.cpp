@@ -12,6 +12,7 @@
 #include <programs/large_store/rocks_table.hpp>
 #include <set>
 #include <string>
+#include <support/directory_contents.hpp>
 #include <support/temporary_directory.hpp>
 #include <utility>
 
@@ -79,7 +80,7 @@ private:
 
 struct disk {
     /// Copies the files as a kill leaves them.
-    void kill() const { fs::copy(live, image, fs::copy_options::recursive); }
+    void kill() const { quorate_test::copy_at_one_instant(live, image); }
     /// Copies the files, but the oldest write-ahead log loses what was written since `mark`.
     void cut_power() const {
         kill();

@@ -11,6 +11,7 @@
 #include <quorate/testing/state_machine_suite.hpp>
 #include <stdexcept>
 #include <string>
+#include <support/directory_contents.hpp>
 #include <support/temporary_directory.hpp>
 #include <utility>
 #include <vector>
@@ -55,8 +56,7 @@ struct place {
     kv::store open() { return kv::store{kv::rocks_values{root.path() + "/live", writes}}; }
     kv::store image() {
         auto const copy = next();
-        std::filesystem::copy(root.path() + "/live", copy,
-                              std::filesystem::copy_options::recursive);
+        quorate_test::copy_at_one_instant(root.path() + "/live", copy);
         return kv::store{kv::rocks_values{copy}};
     }
     rocksdb::WriteOptions writes = kv::without_wal();

@@ -11,6 +11,7 @@
 #include <random>
 #include <stdexcept>
 #include <string>
+#include <support/directory_contents.hpp>
 #include <support/temporary_directory.hpp>
 #include <thread>
 #include <vector>
@@ -39,7 +40,7 @@ struct place {
     rocks_table open() const { return rocks_table{live, writes}; }
     rocks_table image() {
         auto const copy = root.path() + "/" + std::to_string(++images);
-        std::filesystem::copy(live, copy);
+        quorate_test::copy_at_one_instant(live, copy);
         return rocks_table{copy};
     }
     /// Leaves `count` rows of 64 KiB in table files.
