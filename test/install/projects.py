@@ -65,7 +65,8 @@ def check_archives(prefix: Path, add_quorate: str, generator: str) -> None:
         add_custom_target(files ALL COMMAND cmake -E md5sum
             $<TARGET_FILE:quorate::compiled> $<TARGET_OBJECTS:quorate::compiled>)""", generator)
     run(["cmake", "--build", build, "--config", "Release"])
-    run(["cmake", "--install", build, "--component", "engine", "--prefix", build / "out"])
+    run(["cmake", "--install", build, "--config", "Release", "--component", "engine",
+         "--prefix", build / "out"])
     assert (build / "out/lib/librenamed.a").exists()
 
 
