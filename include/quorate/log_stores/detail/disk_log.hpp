@@ -145,6 +145,8 @@ private:
     failure write_mark();
     failure roll();
     failure publish(segment_name const& name, segment_writer<Files>& begun);
+    /// Whether a later batch says that the record of the base is durable.
+    bool is_base_proven() const { return image_.base_at < durable_.witness; }
     bool is_oldest_over() const;
     bool is_aside_over() const {
         return directory_.has_aside() && image_.state.joined != in_repair;
@@ -187,6 +189,7 @@ private:
     std::size_t noted_ = 0;     // records of the sync under way that are written or in the builder
     bool needs_check_ = false;  // `submit` has left the direct write of this sync to `sync`
     bool is_commit_new_ = false;  // no batch has `image_.commit` yet
+    std::size_t removals_due_ = 0;  // new segments for which no old one has been removed yet
     sync_path last_sync_ = sync_path::cache;
     failure failed_;
 };
@@ -345,9 +348,12 @@ failure disk_log<Files>::sync(std::span<staged_record const> records) {
     if constexpr (direct_files<Files>)
         if (batch_bytes_max <= end_.at - begin) direct_.current().decline();
     direct_.prepare(writer_);
-    // Clients wait for a sync with records. It removes a segment only if it has begun a new one.
-    if (!records.empty() && stream_.segments().back().base < begin) return {};
-    f = remove_oldest();
+    // Clients wait for a sync with records, so it removes only one segment for each new one. With
+    // fewer, a log that is never idle would fill the disk.
+    if (records.empty() && removals_due_ == 0) removals_due_ = 1;
+    if (!is_base_proven()) return {};  // a later sync removes them
+    for (; removals_due_ != 0; --removals_due_)
+        if ((f = remove_oldest())) break;
     if (f.code != errc::store_shortage) failed_ = std::move(f);
     return failed_;
 }
@@ -447,8 +453,7 @@ bool disk_log<Files>::is_oldest_over() const {
     if (segments.size() < 2) return false;
     auto const* live = image_.index.first();
     auto const begin = segments[1].base;
-    return (!live || begin <= live->batch) && begin <= image_.base_at &&
-           image_.base_at < durable_.witness;
+    return (!live || begin <= live->batch) && begin <= image_.base_at && is_base_proven();
 }
 
 /// Removes the oldest segment if the log can be read without it. After store_shortage nothing has
@@ -539,6 +544,7 @@ failure disk_log<Files>::roll() {
     if (auto f = publish(name, next)) return f;
     writer_ = std::move(next);
     image_.index.want_place();
+    ++removals_due_;
     return {};
 }
 
