@@ -305,6 +305,21 @@ BOOST_AUTO_TEST_CASE(syncs_that_begin_a_segment_and_compact_do_not_accumulate_fi
     log.open();
 }
 
+BOOST_AUTO_TEST_CASE(a_log_that_compacts_in_every_sync_does_not_accumulate_files) {
+    small_log log;
+    log.append(1, 2);
+    for (int i = 0; i < 40; ++i) {
+        auto const run = make_run(1, next(log.facts.last()).value, 1, 10'000);
+        log.s->append(run);
+        log.facts.append(run);
+        log.compact_to(log.facts.last().value - 1);
+        BOOST_REQUIRE(!log.sync());
+    }
+    BOOST_TEST(log.segments().size() <= 8U);
+    log.disk.lose_power([](std::size_t) { return false; });
+    log.open();
+}
+
 // All batches have one size, so old ones stand right where the next new one will.
 BOOST_AUTO_TEST_CASE(an_old_batch_behind_the_log_does_not_count) {
     small_log log;

@@ -39,6 +39,8 @@ class disk_log {
 public:
     /// A batch is closed when it has this many bytes. A single larger run makes a larger batch.
     static constexpr std::uint64_t batch_bytes_max = 1U << 20U;
+    /// A sync that leaves more segments waiting for removal also writes a mark, to let them go.
+    static constexpr std::size_t postponed_removals_max = 3;
     /// If the newest segment has at most this many bytes, opening copies it into the new segment
     /// and removes it. Otherwise a node that restarts in a loop would fill its directory.
     static constexpr std::uint64_t merge_bytes_max = 256U << 10U;
@@ -351,7 +353,12 @@ failure disk_log<Files>::sync(std::span<staged_record const> records) {
     // Clients wait for a sync with records, so it removes only one segment for each new one. With
     // fewer, a log that is never idle would fill the disk.
     if (records.empty() && removals_due_ == 0) removals_due_ = 1;
-    if (!is_base_proven()) return {};  // a later sync removes them
+    if (!is_base_proven()) {
+        // Usually the next sync proves it. If each one compacts, a mark must. A shortage of that
+        // mark is not reported, because the records are durable.
+        if (!records.empty() && postponed_removals_max < removals_due_) f = sync({});
+        return failed_;
+    }
     for (; removals_due_ != 0; --removals_due_)
         if ((f = remove_oldest())) break;
     if (f.code != errc::store_shortage) failed_ = std::move(f);
