@@ -190,7 +190,7 @@ private:
     std::uint32_t seed_ = 0;
     std::size_t noted_ = 0;     // records of the sync under way that are written or in the builder
     bool needs_check_ = false;  // `submit` has left the direct write of this sync to `sync`
-    bool is_commit_new_ = false;  // no batch has `image_.commit` yet
+    bool is_commit_new_ = false;    // no batch has `image_.commit` yet
     std::size_t removals_due_ = 0;  // new segments for which no old one has been removed yet
     sync_path last_sync_ = sync_path::cache;
     failure failed_;
@@ -356,7 +356,7 @@ failure disk_log<Files>::sync(std::span<staged_record const> records) {
     if (!is_base_proven()) {
         // Usually the next sync proves it. If each one compacts, a mark must. A shortage of that
         // mark is not reported, because the records are durable.
-        if (!records.empty() && postponed_removals_max < removals_due_) f = sync({});
+        if (!records.empty() && postponed_removals_max < removals_due_) (void)sync({});
         return failed_;
     }
     for (; removals_due_ != 0; --removals_due_)
