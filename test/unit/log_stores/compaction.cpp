@@ -56,11 +56,15 @@ struct small_log {
     void maintain() {
         while (s->is_maintenance_due()) BOOST_REQUIRE(!s->maintain());
     }
+    /// Appends one entry without a sync.
+    void stage(std::uint64_t term, std::size_t payload) {
+        auto const run = make_run(term, next(facts.last()).value, 1, payload);
+        s->append(run);
+        facts.append(run);
+    }
     void append(std::uint64_t term, std::uint32_t count, std::size_t payload = 5000) {
         for (; count != 0; --count) {
-            auto const run = make_run(term, next(facts.last()).value, 1, payload);
-            s->append(run);
-            facts.append(run);
+            stage(term, payload);
             BOOST_REQUIRE(!sync());
         }
     }
@@ -141,7 +145,9 @@ BOOST_AUTO_TEST_CASE(a_segment_stays_until_a_mark_shows_that_its_end_is_durable)
     BOOST_TEST(log.segments().size() == before.size() + 1);
     BOOST_TEST(log.segments().front() == before.front());
     BOOST_REQUIRE(!log.sync());
-    BOOST_TEST(log.segments().front() != before.front());
+    // The mark has begun a segment too, and each new one removes an old one.
+    BOOST_TEST(log.segments().size() == before.size());
+    BOOST_TEST(log.segments().front() == before[2]);
 }
 
 // (rule: segments-go-last)
@@ -270,11 +276,7 @@ BOOST_AUTO_TEST_CASE(syncs_that_span_several_segments_do_not_accumulate_files) {
     auto const write_rounds = [&](int rounds) {
         for (; rounds != 0; --rounds) {
             if (log.facts.last().value != 0) log.compact_to(log.facts.last().value);
-            for (int i = 0; i < 3; ++i) {  // each fills a batch
-                auto const run = make_run(1, next(log.facts.last()).value, 1, 1U << 20U);
-                log.s->append(run);
-                log.facts.append(run);
-            }
+            for (int i = 0; i < 3; ++i) log.stage(1, 1U << 20U);  // each fills a batch
             BOOST_REQUIRE(!log.sync());
         }
         return log.segments().size();
@@ -291,9 +293,7 @@ BOOST_AUTO_TEST_CASE(syncs_that_begin_a_segment_and_compact_do_not_accumulate_fi
     auto const write_rounds = [&](int rounds) {
         for (; rounds != 0; --rounds) {
             log.append(1, 2, 10);
-            auto const run = make_run(1, next(log.facts.last()).value, 1, 10'000);
-            log.s->append(run);
-            log.facts.append(run);
+            log.stage(1, 10'000);
             log.compact_to(log.facts.last().value - 1);
             BOOST_REQUIRE(!log.sync());
         }
@@ -309,9 +309,7 @@ BOOST_AUTO_TEST_CASE(a_log_that_compacts_in_every_sync_does_not_accumulate_files
     small_log log;
     log.append(1, 2);
     for (int i = 0; i < 40; ++i) {
-        auto const run = make_run(1, next(log.facts.last()).value, 1, 10'000);
-        log.s->append(run);
-        log.facts.append(run);
+        log.stage(1, 10'000);
         log.compact_to(log.facts.last().value - 1);
         BOOST_REQUIRE(!log.sync());
     }
@@ -339,7 +337,7 @@ BOOST_AUTO_TEST_CASE(an_old_batch_behind_the_log_does_not_count) {
         BOOST_TEST(f.text == "");
         BOOST_TEST((found.last == log.facts.last()));
     }
-    BOOST_TEST(reused > 20);
+    BOOST_TEST(reused == 24);
 }
 
 // The unsynced end of the log was there as long as the system ran, and the opening wrote it to the
