@@ -46,7 +46,7 @@ quorate_unit(node_engines library/node/instantiation.cpp library/node/fallback.c
 if(QUORATE_TESTS_BY_FOLDER)  # the simulated engines share most of their code
     list(APPEND elsewhere sim/engines.cpp)
     target_sources(quorate_sim PRIVATE sim/engines.cpp)
-    target_include_directories(quorate_sim PRIVATE . ../example)
+    target_include_directories(quorate_sim PRIVATE .)
     set_target_properties(quorate_sim PROPERTIES UNITY_BUILD ON)
 endif()
 

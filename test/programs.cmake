@@ -160,6 +160,7 @@ endif()
 add_library(quorate_sim STATIC EXCLUDE_FROM_ALL
     test/support/simulated_fleet.cpp test/support/simulated_engine.cpp)
 quorate_compile(quorate_sim ${simulating})
+target_include_directories(quorate_sim PRIVATE example)
 target_compile_definitions(quorate_sim PUBLIC
     QUORATE_SEPARATE_COMPILATION QUORATE_SEPARATE_HOST QUORATE_SEPARATE_CATALOG)
 

@@ -60,6 +60,12 @@ start_servers() {
         test/cli/quoracle/run "$clang/quorum_lab" programs 10
 }
 
+# CI builds with other include paths than the preset `release`, which has no tests.
+release_finds_its_headers() {
+    # shellcheck disable=SC2046  # these paths have no spaces
+    configure gcc-release && flags='-E -o /dev/null' compiles gcc-release $(objects gcc-release all)
+}
+
 # g++ reads the libraries and programs that only clang builds in CI. Its base has none of quorate's
 # headers, so it finds a missing include of one. Of the test suites, it reads only `contract`.
 #
@@ -69,7 +75,7 @@ start_gcc() {
     local files whole='contract|kv_engine|quorate_compiled'
     local suites='/(client|hosts|howto_pages|net|node_tests|process|released_data_kv|rocksdb'
     suites+='|sqlite_machine|unit)\.dir/'
-    configure gcc-release && compile gcc quorate_base || return
+    release_finds_its_headers && compile gcc quorate_base || return
     files=$(objects gcc "${clang_stages[@]}" | grep -vxFf <(objects demo demo_servers optimized))
     # shellcheck disable=SC2046  # these paths have no spaces
     flags=-DQUORATE_DRIVER_ENGINE_HPP compiles gcc $(grep -vE "$whole|$suites" <<<"$files") &&
