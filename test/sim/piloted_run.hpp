@@ -192,6 +192,7 @@ private:
             auto const entries = p_.entries();
             if (p_.run_until(next - p_.now(), [&] { return ambush_ && p_.entries() != entries; }))
                 after(up_to(milliseconds{8}), std::exchange(ambush_, nullptr));
+            p_.update_views();  // a server may answer only briefly before the next fault
             while (!c_.failed() && !agenda_.empty() && agenda_.begin()->first <= p_.now())
                 agenda_.extract(agenda_.begin()).mapped()();
         }
@@ -341,7 +342,6 @@ private:
         if (c_.failed()) return;
         auto const leader = p_.leader();
         auto const n = leader != 0 && dice_.chance(1, 5) ? leader : any_node();
-        p_.update_views();  // a server may have answered again since the last look
         switch (dice_.below(24)) {
             case 0:
             case 1: return crash(n);

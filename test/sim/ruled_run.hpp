@@ -10,6 +10,7 @@
 #include <optional>
 #include <quorate/driver/detail/recovery/lone_survivor.hpp>
 #include <quorate/driver/detail/recovery/stage_survival.hpp>
+#include <quorate/driver/detail/waiters/told_error.hpp>
 #include <quorate/rule_policies.hpp>
 #include <string>
 #include <vector>
@@ -47,7 +48,7 @@ public:
         auto const before = p_.c.status(n);
         p_.c.node(n).async_propose({++writes_, {}}, [this, n, before, earlier = ordered](
                                                         quorate::error_code ec, auto const& r) {
-            if (ec == quorate::errc::voters_pending) last_rejection = quorate::message_of(ec);
+            if (ec == quorate::errc::voters_pending) last_rejection = line_of(ec, n);
             if (ec) return;
             ++acknowledged;
             count = std::max(count, r.at.count);
@@ -62,6 +63,15 @@ private:
         std::string zone;
     };
 
+    /// Thousands of runs use up the lines that a process keeps. Then errors refer to the status.
+    std::string line_of(quorate::error_code const& ec, std::size_t n) const {
+        auto const pending = p_.c.status(n).pending;
+        auto const is_kept = [](std::string const& line) {
+            return quorate::message_of(quorate::driver::as_error_code(quorate::errc::voters_pending,
+                                                                      line)) == line;
+        };
+        return !pending || is_kept(*pending) ? quorate::message_of(ec) : *pending;
+    }
     /// The write stands after `floor`.
     void judge(quorate::node_status const& at, quorate::log_index floor,
                std::optional<demand> const& order) {
