@@ -67,8 +67,8 @@ private:
     std::string line_of(quorate::error_code const& ec, std::size_t n) const {
         auto const pending = p_.c.status(n).pending;
         auto const is_kept = [](std::string const& line) {
-            return quorate::message_of(quorate::driver::as_error_code(quorate::errc::voters_pending,
-                                                                      line)) == line;
+            return quorate::message_of(
+                       quorate::driver::as_error_code(quorate::errc::voters_pending, line)) == line;
         };
         return !pending || is_kept(*pending) ? quorate::message_of(ec) : *pending;
     }
