@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <optional>
 #include <quorate/codecs/crc32c.hpp>
+#include <quorate/codecs/detail/added_fields.hpp>
 #include <quorate/codecs/reader.hpp>
 #include <quorate/codecs/writer.hpp>
 #include <quorate/detail/optional_members.hpp>
@@ -107,6 +108,8 @@ struct found_snapshots {
     /// One line for the operator, such as that a damaged snapshot is left out; mostly empty.
     std::string note;
     bool is_damaged = false;  ///< one was, and is left out
+    /// One is left out that may be intact, as after a read error. The node then keeps its log.
+    codecs::unencoded<bool> is_unreadable{};
 };
 
 inline void snapshot_head::encode(writer& out) const {

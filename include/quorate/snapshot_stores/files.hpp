@@ -202,6 +202,7 @@ failure files<Files>::look_at(snapshot_id const& id, found_snapshots& found) {
     auto f = source{files_, path_of(id), id}.open();
     if (f.code == errc::store_shortage) return f;
     if (f.code == errc::store_corrupt) damaged_.push_back(id);
+    else if (f) found.is_unreadable = true;
     found.is_damaged = !damaged_.empty();
     if (f) found.note += f.text + "; ";
     else whole_.put(id, new file_pin);

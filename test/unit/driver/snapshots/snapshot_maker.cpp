@@ -22,6 +22,10 @@ struct plain_machine {
     std::uint64_t sum = 0;
 };
 
+struct tried_machine : plain_machine {
+    static constexpr std::uint64_t trial_load_bytes = 1024;
+};
+
 }  // namespace
 
 BOOST_AUTO_TEST_CASE(what_was_frozen_goes_when_the_store_refuses_to_begin) {
@@ -52,6 +56,35 @@ BOOST_AUTO_TEST_CASE(what_was_frozen_goes_when_the_store_refuses_to_begin) {
     store.refuses = {};
     BOOST_TEST((make() == errc::ok));
     BOOST_TEST(store.list().size() == 1U);
+}
+
+// After a read error, an idle node saves the state again on which its log already relies.
+// (rule: damaged-snapshot-is-replaced)
+BOOST_AUTO_TEST_CASE(a_failed_trial_load_removes_only_a_snapshot_that_is_new) {
+    for (errc const error : {errc::store_io, errc::store_shortage}) {
+        quorate_test::refusing_snapshots store;
+        driver::snapshot_shelf<snapshot_policies> shelf{{&store}};
+        auto machine = driver::hosted_machine::host(tried_machine{});
+        driver::snapshot_maker<snapshot_policies> maker{shelf, false};
+        auto const save = [&](std::uint64_t index, errc trial) {
+            auto head = testing::make_sample(index, 0, 16).head;
+            head.version = 0;
+            store.unreadable = {trial, "the trial cannot read"};
+            maker.begin(head, {});
+            do {
+                BOOST_REQUIRE(maker.start_job());
+                maker.run(machine);
+            } while (!maker.end_job());
+            BOOST_TEST((maker.take_failure().code == trial));
+        };
+        save(10, errc::ok);
+        auto const needed = store.list();
+        BOOST_REQUIRE(needed.size() == 1U);
+        for (std::uint64_t const index : {10U, 20U}) {
+            save(index, error);
+            BOOST_TEST((store.list() == needed), "after saving entry " << index);
+        }
+    }
 }
 
 BOOST_AUTO_TEST_CASE(a_machine_without_freeze_resumes_before_its_snapshot_is_durable) {

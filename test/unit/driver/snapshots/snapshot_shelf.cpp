@@ -2,10 +2,14 @@
 // Distributed under the Boost Software License, Version 1.0. (See LICENSE.)
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
+#include <filesystem>
 #include <quorate/driver/detail/snapshots/snapshot_shelf.hpp>
+#include <quorate/log_stores/system_files.hpp>
+#include <quorate/snapshot_stores/files.hpp>
 #include <quorate/testing/detail/snapshot_sample.hpp>
 #include <string>
 #include <support/snapshot_policies.hpp>
+#include <support/temporary_directory.hpp>
 #include <vector>
 
 BOOST_AUTO_TEST_SUITE(driver_snapshots_snapshot_shelf)
@@ -41,8 +45,8 @@ struct shelf_scene {
     failure restore(cluster_id own = {}, log_index joined = {}) {
         return restore(shelf, own, joined);
     }
-    failure restore(driver::snapshot_shelf<policies>& to, cluster_id own = {},
-                    log_index joined = {}) {
+    template <class P>
+    failure restore(driver::snapshot_shelf<P>& to, cluster_id own = {}, log_index joined = {}) {
         recovered_log log;
         log.identity.cluster = own;
         log.base = {{1}, {10}};
@@ -66,6 +70,10 @@ private:
 };
 
 using numbers = std::vector<std::uint64_t>;
+
+struct file_policies {
+    using snapshot_store = snapshot_stores::files<log_stores::system_files>;
+};
 
 /// Keeps its state itself.
 struct durable_numbers : quorate_test::counting_machine {
@@ -153,6 +161,37 @@ BOOST_FIXTURE_TEST_CASE(a_state_that_the_machine_does_not_read_is_not_called_dam
 BOOST_FIXTURE_TEST_CASE(a_log_without_its_snapshots_is_refused_and_stays, shelf_scene) {
     BOOST_TEST((restore().code == errc::store_corrupt));
     BOOST_TEST(!shelf.anew().has_value());
+}
+
+BOOST_FIXTURE_TEST_CASE(a_log_stays_while_an_unreadable_snapshot_may_be_intact, shelf_scene) {
+    namespace fs = std::filesystem;
+    wal_test::temporary_directory const directory;
+    file_policies::snapshot_store::options const options{directory.path()};
+    file_policies::snapshot_store files{options};
+    auto const save = [&](std::uint64_t index) {
+        BOOST_REQUIRE(!save_sample(files, sample(index)).second);
+        return directory.path() + "/" + snapshot_stores::to_file_name(sample(index).id());
+    };
+    BOOST_REQUIRE(!files.open().second);
+    auto const older = save(10);
+    fs::resize_file(save(20), 10);
+
+    fs::rename(older, older + ".away");
+    fs::create_directory(older);  // even root cannot read it
+    driver::snapshot_shelf<file_policies> refusing{options};
+    auto const bad = restore(refusing);
+    BOOST_TEST(bad.text.find(older) != std::string::npos, bad.text);
+    BOOST_TEST(!refusing.anew().has_value());
+
+    fs::remove(older);
+    driver::snapshot_shelf<file_policies> repairing{options};
+    BOOST_TEST((restore(repairing).code == errc::store_corrupt));
+    BOOST_TEST(repairing.anew().has_value());
+
+    fs::rename(older + ".away", older);
+    driver::snapshot_shelf<file_policies> loading{options};
+    BOOST_TEST(!restore(loading));
+    BOOST_TEST((loading.restored().newest == sample(10).id()));
 }
 
 // It has lost entries anyway.

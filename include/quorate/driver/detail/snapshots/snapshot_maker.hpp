@@ -3,6 +3,7 @@
 #ifndef QUORATE_DRIVER_DETAIL_SNAPSHOTS_SNAPSHOT_MAKER_HPP
 #define QUORATE_DRIVER_DETAIL_SNAPSHOTS_SNAPSHOT_MAKER_HPP
 
+#include <algorithm>
 #include <cassert>
 #include <cstdint>
 #include <optional>
@@ -193,9 +194,11 @@ private:
                 s.abandon(*draft_);
                 return saving_.must_end ? std::exchange(damage_, {}) : damage_;
             }
+            auto const earlier = s.list();
             auto [id, unfinished] = s.finish(*draft_);
             if (unfinished) return s.abandon(*draft_), std::move(unfinished);
             made_ = id;
+            is_new_ = std::ranges::count(earlier, id) == 0;
             return {};
         });
         draft_.reset();
@@ -227,7 +230,8 @@ private:
         auto bad = load_on_trial(machine);
         // A node that stops keeps its older snapshot, and its next start tries this one.
         if (!bad || bad.code == errc::cancelled || saving_.must_end) return {};
-        static_cast<void>(shelf_.use([&](store_type& s) { return s.remove(made_); }));
+        // If the same state was saved before, the log may need it.
+        if (is_new_) static_cast<void>(shelf_.use([&](store_type& s) { return s.remove(made_); }));
         if (bad.code == errc::machine_failed || bad.code == errc::store_version)
             bad = {
                 errc::machine_failed,
@@ -261,6 +265,7 @@ private:
     bool syncs_later_;
     bool drops_later_;
     bool needs_trial_ = false;
+    bool is_new_ = false;  ///< the store had no snapshot with the ID `made_`
     job job_ = job::none;
     bool runs_ = false;
     codecs::save_notes notes_;

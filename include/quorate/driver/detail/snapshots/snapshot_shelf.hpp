@@ -118,7 +118,7 @@ public:
             // without such a one, the log has lost entries, though it looks whole.
             has_lost = is_ahead && received == all.end();
         }
-        trouble seen{.damaged = found.is_damaged};
+        trouble seen{.damaged = found.is_damaged, .other = *found.is_unreadable};
         if (auto f = load_newest(usable, machine, progress, log, seen)) return f;
         start_->has_found_damage = seen.damaged;
         // A state that the log does not reach must not get the log from its beginning.
