@@ -159,8 +159,8 @@ inline error_code make_error_code(errc e) { return {static_cast<int>(e), error_c
 
 /// The line that names what went wrong this time and what to do, if the error has one; otherwise
 /// `ec.message()`. `ec.what()` and the exceptions of tokens that throw include that line, too. A
-/// conversion to std::error_code drops it. A process keeps 1,024 different lines; errors with
-/// further ones have none. Thread-safe.
+/// conversion to std::error_code drops it. A process keeps 1,024 different lines, and as many
+/// reasons for command_refused; further errors have only `ec.message()`. Thread-safe.
 ///
 /// Compare a std::error_code with `std::error_code{make_error_code(errc::no_leader)}`.
 inline std::string message_of(error_code const& ec) {

@@ -108,8 +108,9 @@ struct found_snapshots {
     /// One line for the operator, such as that a damaged snapshot is left out; mostly empty.
     std::string note;
     bool is_damaged = false;  ///< one was, and is left out
-    /// One is left out that may be intact, as after a read error. The node then keeps its log.
-    codecs::unencoded<bool> is_unreadable{};
+    /// Those that are left out but may be intact, as after a read error. A start that needs one
+    /// fails, and the node keeps its log. Use `*unreadable` as the vector.
+    codecs::unencoded<std::vector<snapshot_id>> unreadable{};
 };
 
 inline void snapshot_head::encode(writer& out) const {

@@ -62,6 +62,7 @@ public:
         if constexpr (!std::same_as<Files, log_stores::system_files>)
             if (!f && !has_one_policy) f = convert_unread(unread, found);
         found.whole = whole_.list();
+        found.unreadable = unreadable_;
         return {std::move(found), std::move(f)};
     }
     std::vector<snapshot_id> list() const { return whole_.list(); }
@@ -79,6 +80,8 @@ public:
         if (whole_.is_pinned(id)) return {};
         std::vector<std::string> names;
         if (auto f = files_.list(directory_, names)) return f;
+        // The caller knows only of its part, so an unreadable snapshot stays.
+        if (is_unreadable(id)) std::erase(names, to_file_name(id));
         for (auto const& name : {to_file_name(id), part_name(id)})
             if (std::ranges::find(names, name) != names.end())
                 if (auto f = files_.remove(codecs::concat({directory_, "/", name}))) return f;
@@ -119,6 +122,9 @@ private:
     std::string path_of(snapshot_id const& id) const {
         return codecs::concat({directory_, "/", to_file_name(id)});
     }
+    bool is_unreadable(snapshot_id const& id) const {
+        return std::ranges::count(unreadable_, id) != 0;
+    }
     failure given_up(draft& d, failure why) {
         abandon(d);
         return why;
@@ -141,8 +147,9 @@ private:
     std::optional<Files> former_files_;
     std::string directory_;
     shelf<file_pin> whole_;
-    std::vector<snapshot_id> damaged_;  // found by `open`, and not replaced yet
-    std::uint64_t begun_ = 0;           // names the next unfinished file
+    std::vector<snapshot_id> damaged_;     // found by `open`, and not replaced yet
+    std::vector<snapshot_id> unreadable_;  // likewise; these may be intact
+    std::uint64_t begun_ = 0;              // names the next unfinished file
     range_functions<Files> const* linking_ = nullptr;
     bool may_have_ranges_ = false;
 };
@@ -170,6 +177,7 @@ failure files<Files>::look_around(found_snapshots& found, std::vector<snapshot_i
     found = {};
     whole_.clear();
     damaged_.clear();
+    unreadable_.clear();
     std::vector<std::string> names;
     if (auto f = files_.make_directory(directory_)) return f;
     if (auto f = files_.list(directory_, names)) return f;
@@ -202,7 +210,7 @@ failure files<Files>::look_at(snapshot_id const& id, found_snapshots& found) {
     auto f = source{files_, path_of(id), id}.open();
     if (f.code == errc::store_shortage) return f;
     if (f.code == errc::store_corrupt) damaged_.push_back(id);
-    else if (f) found.is_unreadable = true;
+    else if (f) unreadable_.push_back(id);
     found.is_damaged = !damaged_.empty();
     if (f) found.note += f.text + "; ";
     else whole_.put(id, new file_pin);
@@ -265,6 +273,7 @@ std::pair<snapshot_id, failure> files<Files>::finish(draft& d) {
     if (f.code == errc::store_shortage) return {{}, std::move(f)};
     if (f) return {{}, given_up(d, std::move(f))};
     d = {};
+    std::erase(unreadable_, id);
     std::erase_if(damaged_, [&](snapshot_id const& old) {
         return old == id || (old.at <= id.at && !files_.remove(path_of(old)));
     });
@@ -280,7 +289,7 @@ failure files<Files>::publish(draft const& d, snapshot_id const& id) {
     auto f = files_.sync_directory(directory_);
     // The same state was saved before, and the log may have been cut to it. So the name stays,
     // whatever fails. It may still mean the old file after a power loss, which may be damaged.
-    if (whole_.find(id))
+    if (whole_.find(id) || (f && is_unreadable(id)))
         return f.code == errc::store_shortage ? failure{errc::store_io, std::move(f.text)} : f;
     if (!f) whole_.put(id, new file_pin);
     // The name may or may not be durable now. The next opening could not tell, so it must not find

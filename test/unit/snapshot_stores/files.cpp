@@ -31,6 +31,12 @@ using small_store = snapshot_stores::files<crash_files>;
 small_store on(crash_disk& d) { return small_store{{"d", crash_files{d}}}; }
 using real_store = snapshot_stores::files<log_stores::system_files>;
 
+struct unreadable_files : crash_files {
+    static failure read(file const&, std::uint64_t, std::span<std::byte>, std::size_t&) {
+        return {errc::store_io, "input/output error"};
+    }
+};
+
 std::string path_of(snapshot_sample const& s) {
     return "d/" + snapshot_stores::to_file_name(s.id());
 }
@@ -148,6 +154,28 @@ BOOST_AUTO_TEST_CASE(the_same_state_saved_again_replaces_a_damaged_file) {
     auto after = on(d);
     BOOST_TEST(!after.open().second);
     BOOST_TEST(compare(after, s) == "");
+}
+
+// The log may need that file, although this run of the node does not know it.
+BOOST_AUTO_TEST_CASE(a_file_that_cannot_be_read_is_not_removed) {
+    for (std::uint64_t n = 0;; ++n) {
+        crash_disk d;
+        auto const s = saved_sample(d);
+        snapshot_stores::files<unreadable_files> store{{"d", unreadable_files{crash_files{d}}}};
+        auto const [found, bad] = store.open();
+        BOOST_REQUIRE(!bad && found.whole.empty() && !found.is_damaged);
+        BOOST_TEST(!store.remove(s.id()));  // as for a part of it
+        BOOST_TEST(d.find(path_of(s)));
+
+        d.fail_at = d.changes + n;
+        auto const is_saved = !save_sample(store, s).second;
+        BOOST_TEST(d.find(path_of(s)), "after a failure of change " << n);
+        if (!is_saved) continue;
+        d.fail_at = crash_disk::never;
+        BOOST_TEST(!store.remove(s.id()));
+        BOOST_TEST(!d.find(path_of(s)));
+        return;
+    }
 }
 
 // On a full disk nothing else would free what was begun.

@@ -3,6 +3,7 @@
 #include <boost/test/unit_test.hpp>
 #include <cstdint>
 #include <filesystem>
+#include <optional>
 #include <quorate/driver/detail/snapshots/snapshot_shelf.hpp>
 #include <quorate/log_stores/system_files.hpp>
 #include <quorate/snapshot_stores/files.hpp>
@@ -71,8 +72,37 @@ private:
 
 using numbers = std::vector<std::uint64_t>;
 
-struct file_policies {
-    using snapshot_store = snapshot_stores::files<log_stores::system_files>;
+namespace fs = std::filesystem;
+
+/// The same with real files.
+struct file_scene : shelf_scene {
+    struct file_policies {
+        using snapshot_store = snapshot_stores::files<log_stores::system_files>;
+    };
+
+    std::string path_of(std::uint64_t index) const {
+        return directory.path() + "/" + snapshot_stores::to_file_name(sample(index).id());
+    }
+    std::string save(std::uint64_t index) {
+        file_policies::snapshot_store files{{directory.path()}};
+        BOOST_REQUIRE(!files.open().second && !save_sample(files, sample(index)).second);
+        return path_of(index);
+    }
+    /// Not even root can read a directory as a file.
+    void make_unreadable(std::uint64_t index) const {
+        fs::rename(path_of(index), path_of(index) + ".away");
+        fs::create_directory(path_of(index));
+    }
+    void make_readable(std::uint64_t index) const {
+        fs::remove(path_of(index));
+        fs::rename(path_of(index) + ".away", path_of(index));
+    }
+    failure start() {
+        return restore(started.emplace(file_policies::snapshot_store::options{directory.path()}));
+    }
+
+    wal_test::temporary_directory directory;
+    std::optional<driver::snapshot_shelf<file_policies>> started;
 };
 
 /// Keeps its state itself.
@@ -163,35 +193,37 @@ BOOST_FIXTURE_TEST_CASE(a_log_without_its_snapshots_is_refused_and_stays, shelf_
     BOOST_TEST(!shelf.anew().has_value());
 }
 
-BOOST_FIXTURE_TEST_CASE(a_log_stays_while_an_unreadable_snapshot_may_be_intact, shelf_scene) {
-    namespace fs = std::filesystem;
-    wal_test::temporary_directory const directory;
-    file_policies::snapshot_store::options const options{directory.path()};
-    file_policies::snapshot_store files{options};
-    auto const save = [&](std::uint64_t index) {
-        BOOST_REQUIRE(!save_sample(files, sample(index)).second);
-        return directory.path() + "/" + snapshot_stores::to_file_name(sample(index).id());
-    };
-    BOOST_REQUIRE(!files.open().second);
-    auto const older = save(10);
+BOOST_FIXTURE_TEST_CASE(a_log_stays_while_an_unreadable_snapshot_may_be_intact, file_scene) {
+    save(10);
     fs::resize_file(save(20), 10);
+    make_unreadable(10);
+    auto const bad = start();
+    BOOST_TEST((bad.code == errc::store_io));
+    BOOST_TEST(bad.text.find(path_of(10)) != std::string::npos, bad.text);
+    BOOST_TEST(!started->anew().has_value());
 
-    fs::rename(older, older + ".away");
-    fs::create_directory(older);  // even root cannot read it
-    driver::snapshot_shelf<file_policies> refusing{options};
-    auto const bad = restore(refusing);
-    BOOST_TEST(bad.text.find(older) != std::string::npos, bad.text);
-    BOOST_TEST(!refusing.anew().has_value());
+    make_readable(10);
+    BOOST_TEST(!start());
+    BOOST_TEST((started->restored().newest == sample(10).id()));
+}
 
-    fs::remove(older);
-    driver::snapshot_shelf<file_policies> repairing{options};
-    BOOST_TEST((restore(repairing).code == errc::store_corrupt));
-    BOOST_TEST(repairing.anew().has_value());
+BOOST_FIXTURE_TEST_CASE(an_unreadable_snapshot_before_the_log_prevents_no_repair, file_scene) {
+    save(9);
+    fs::resize_file(save(20), 10);
+    make_unreadable(9);
+    BOOST_TEST((start().code == errc::store_corrupt));
+    BOOST_TEST(started->anew().has_value());
+}
 
-    fs::rename(older + ".away", older);
-    driver::snapshot_shelf<file_policies> loading{options};
-    BOOST_TEST(!restore(loading));
-    BOOST_TEST((loading.restored().newest == sample(10).id()));
+// The machine has committed a received snapshot, which had not replaced the log yet.
+BOOST_FIXTURE_TEST_CASE(a_state_at_an_unreadable_snapshot_shows_no_loss_of_entries, file_scene) {
+    for (std::uint64_t const index : {30U, 95U}) save(index);
+    make_unreadable(95);
+    durable_numbers ahead;
+    ahead.at.at = sample(95).id().at;
+    machine = driver::hosted_machine::host(ahead);
+    BOOST_TEST((start().code == errc::store_io));
+    BOOST_TEST(!started->anew().has_value());
 }
 
 // It has lost entries anyway.

@@ -225,12 +225,12 @@ private:
                                  [this](std::uint32_t n) { return draft_->has_reused(n); });
         else return shelf_.verify(before_, saving_, false);
     }
-    /// Removes the new snapshot if the machine cannot load it (rule: saved-states-load).
+    /// Removes the snapshot if the machine cannot load it (rule: saved-states-load), unless the
+    /// store had it before: then the log may need it.
     failure check_loads(hosted_machine& machine) {
         auto bad = load_on_trial(machine);
         // A node that stops keeps its older snapshot, and its next start tries this one.
         if (!bad || bad.code == errc::cancelled || saving_.must_end) return {};
-        // If the same state was saved before, the log may need it.
         if (is_new_) static_cast<void>(shelf_.use([&](store_type& s) { return s.remove(made_); }));
         if (bad.code == errc::machine_failed || bad.code == errc::store_version)
             bad = {

@@ -86,6 +86,8 @@ public:
         if (!found.note.empty()) add_note(log, found.note);
         core::term_view const held{log.base, log.last, log.terms};
         auto usable = std::move(found.whole);
+        auto unreadable = std::move(*found.unreadable);
+        std::erase_if(unreadable, [&](auto const& id) { return id.at.index < log.base.index; });
         auto const is_beyond = [&](snapshot_id const& id) { return !held.holds(id.at); };
         if (log.joined != in_repair) std::erase_if(usable, is_beyond);
         else std::erase_if(usable, [&](auto const& id) { return id.at.index < log.base.index; });
@@ -108,6 +110,8 @@ public:
             auto const all = store_.list();
             auto const received = std::ranges::find(all, own.at, &snapshot_id::at);
             bool const is_ahead = log.joined != in_repair && log.base.index < own.at.index;
+            if (is_ahead && std::ranges::count(unreadable, own.at, &snapshot_id::at) != 0)
+                return cannot_read(log);
             if (machine.syncs() && is_ahead && received != all.end() && usable.empty() &&
                 log.base.index)
                 return resume(*received, log, machine);
@@ -118,7 +122,7 @@ public:
             // without such a one, the log has lost entries, though it looks whole.
             has_lost = is_ahead && received == all.end();
         }
-        trouble seen{.damaged = found.is_damaged, .other = *found.is_unreadable};
+        trouble seen{.damaged = found.is_damaged};
         if (auto f = load_newest(usable, machine, progress, log, seen)) return f;
         start_->has_found_damage = seen.damaged;
         // A state that the log does not reach must not get the log from its beginning.
@@ -137,6 +141,7 @@ public:
         if (out.newest.at.index || !log.base.index) return {};
         // What is whole, or was never there, an operator can set right: the program, the directory.
         // To give the log up for that would do harm. One that has lost entries is lost anyway.
+        if (!unreadable.empty() && !seen.misread) return cannot_read(log);
         bool const is_lost = seen.damaged || has_lost || log.joined == in_repair;
         if (is_lost && !seen.misread && !seen.other) start_->anew = log_base{};
         if (machine.syncs() && !seen.damaged && !seen.misread && !seen.other)
@@ -407,6 +412,11 @@ private:
                             log.note.empty() ? "" : ": " + log.note,
                             "; put the snapshots back, or start this node in join mode with an "
                             "empty directory and replace the member"})};
+    }
+    static failure cannot_read(recovered_log const& log) {
+        return {errc::store_io, "this node needs a snapshot that it cannot read: " + log.note +
+                                    "; the log is kept: correct the cause and start again, or "
+                                    "replace the member"};
     }
     static failure lost_database(machine_position const& own, recovered_log const& log) {
         return {
