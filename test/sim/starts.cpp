@@ -10,6 +10,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <quorate/codecs/uuid_text.hpp>
 #include <quorate/detail/concat.hpp>
 #include <quorate/quorums/majority.hpp>
 #include <quorate/sim/cluster.hpp>
@@ -83,10 +84,11 @@ public:
 private:
     enum class vote : std::uint8_t { no, maybe, yes };
     struct node_record {
-        std::size_t cluster = 0;  ///< of its store, from 1 in the order of founding
-        bool runs = false;        ///< this process was seen in that cluster
-        std::uint64_t disk = 0;   ///< the time of its last wipe, in `wipes_`
-        bool is_lost = false;     ///< the newest cluster may count on a former disk
+        std::size_t cluster = 0;    ///< of its store, from 1 in the order of founding
+        bool runs = false;          ///< this process was seen in that cluster
+        std::uint64_t disk = 0;     ///< the time of its last wipe, in `wipes_`
+        bool is_lost = false;       ///< the newest cluster may count on a former disk
+        bool may_be_first = false;  ///< it was wiped during the founding, so perhaps before it
         bool was_called_for = false;
         vote votes = vote::no;  ///< in the newest cluster
     };
@@ -167,7 +169,7 @@ private:
         list_was_empty_ = false;
         for (std::size_t each = 1; each <= l_.nodes; ++each) {
             auto& r = nodes_[each];
-            r.is_lost = each <= l_.listed && wipes_before_founder_ < r.disk;
+            r.is_lost = r.may_be_first = each <= l_.listed && wipes_before_founder_ < r.disk;
             r.was_called_for = false;
             r.votes = each <= l_.voters ? vote::yes : vote::no;
         }
@@ -275,6 +277,11 @@ private:
         (c_.net().*set)(a, b);
         (c_.net().*set)(b, a);
     }
+    /// Whether this refusal says that the present store of node n needs no replacement.
+    bool names_as_member(std::string const& refusal, std::size_t n) const {
+        return refusal.starts_with(concat({"node ", n, " is a member already, with store ",
+                                           quorate::to_text(c_.status(n).store)}));
+    }
     /// Calls `async_add` or `async_replace` for node n, at the leader of the newest cluster.
     void admit(std::size_t n, bool is_new) {
         auto const leader = c_.leader();
@@ -282,9 +289,11 @@ private:
         auto& r = nodes_[n];
         if (r.cluster == 0) r.was_called_for = true;
         if (is_new && r.votes == vote::no) r.votes = vote::maybe;
-        auto const done = [this, &r, is_new, disk = r.disk, cluster = clusters_.size()](
-                              error_code ec, quorate::change_report const&) {
-            if (ec || r.disk != disk || r.cluster != cluster || cluster != clusters_.size()) return;
+        auto const done = [this, &r, n, is_new, disk = r.disk, cluster = clusters_.size()](
+                              error_code ec, quorate::change_report const& report) {
+            if (r.disk != disk || r.cluster != cluster || cluster != clusters_.size()) return;
+            if (ec && r.may_be_first && names_as_member(report.text, n)) r.is_lost = false;
+            if (ec) return;
             if (is_new && r.votes != vote::yes) tell("nodes added");
             if (!is_new && r.is_lost) tell("nodes replaced");
             if (is_new) r.votes = vote::yes;
