@@ -139,14 +139,8 @@ public:
         remove_before(out);  // a power loss may have brought old ones back
         if (has_lost && !log.base.index) start_->anew = log_base{};
         if (out.newest.at.index || !log.base.index) return {};
-        // What is whole, or was never there, an operator can set right: the program, the directory.
-        // To give the log up for that would do harm. One that has lost entries is lost anyway.
         if (!unreadable.empty() && !seen.misread) return cannot_read(log);
-        bool const is_lost = seen.damaged || has_lost || log.joined == in_repair;
-        if (is_lost && !seen.misread && !seen.other) start_->anew = log_base{};
-        if (machine.syncs() && !seen.damaged && !seen.misread && !seen.other)
-            return lost_database(own, log);
-        return none_usable(log, seen);
+        return without_snapshot(log, machine, own, seen, has_lost);
     }
 
     /// What the machine was loaded from, and the next older one that would have done. If it keeps
@@ -392,6 +386,17 @@ private:
             else start_->restored.newest = id;
         }
         return {};
+    }
+    /// The failure of a start whose log needs a snapshot that it lacks. It may set `anew`.
+    failure without_snapshot(recovered_log const& log, hosted_machine const& machine,
+                             machine_position const& own, trouble const& seen, bool has_lost) {
+        // What is whole, or was never there, an operator can set right: the program, the directory.
+        // To give the log up for that would do harm. One that has lost entries is lost anyway.
+        bool const is_lost = seen.damaged || has_lost || log.joined == in_repair;
+        if (is_lost && !seen.misread && !seen.other) start_->anew = log_base{};
+        if (machine.syncs() && !seen.damaged && !seen.misread && !seen.other)
+            return lost_database(own, log);
+        return none_usable(log, seen);
     }
     /// Whoever changed what the machine saves must not be told to wipe the disks of a cluster.
     static failure none_usable(recovered_log const& log, trouble const& seen) {
