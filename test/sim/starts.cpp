@@ -88,7 +88,7 @@ private:
         bool runs = false;          ///< this process was seen in that cluster
         std::uint64_t disk = 0;     ///< the time of its last wipe, in `wipes_`
         bool is_lost = false;       ///< the newest cluster may count on a former disk
-        bool may_be_first = false;  ///< it was wiped during the founding, so perhaps before it
+        bool may_be_first = false;  ///< wiped during the founding, so it may be a first member
         bool was_called_for = false;
         vote votes = vote::no;  ///< in the newest cluster
     };

@@ -57,10 +57,9 @@ public:
     /// damage.
     std::pair<found_snapshots, failure> open([[maybe_unused]] bool has_one_policy = false) {
         found_snapshots found;
-        std::vector<snapshot_id> unread;
-        auto f = look_around(found, unread);
+        auto f = look_around(found);
         if constexpr (!std::same_as<Files, log_stores::system_files>)
-            if (!f && !has_one_policy) f = convert_unread(unread, found);
+            if (!f && !has_one_policy) f = convert_unread(found);
         found.whole = whole_.list();
         found.unreadable = unreadable_;
         return {std::move(found), std::move(f)};
@@ -136,10 +135,9 @@ private:
         return files_.list(directory_, names).code == errc::store_not_found &&
                !files_.make_directory(directory_);
     }
-    failure look_around(found_snapshots& found, std::vector<snapshot_id>& unread);
+    failure look_around(found_snapshots& found);
     failure look_at(snapshot_id const& id, found_snapshots& found);
-    [[gnu::cold]] failure convert_unread(std::vector<snapshot_id> const& unread,
-                                         found_snapshots& found);
+    [[gnu::cold]] failure convert_unread(found_snapshots& found);
     failure publish(draft const& d, snapshot_id const& id);
     [[gnu::cold]] void remove_unused_ranges();
 
@@ -173,7 +171,7 @@ void files<Files>::remove_unused_ranges() {
 /// a process may have died between a rename and the sync of the directory, and the log must not be
 /// cut to a snapshot whose name can go (rule: found-is-not-durable; Z63).
 template <class Files>
-failure files<Files>::look_around(found_snapshots& found, std::vector<snapshot_id>& unread) {
+failure files<Files>::look_around(found_snapshots& found) {
     found = {};
     whole_.clear();
     damaged_.clear();
@@ -190,7 +188,6 @@ failure files<Files>::look_around(found_snapshots& found, std::vector<snapshot_i
             found.note += path + ": removed this incomplete snapshot; ";
         } else if (auto const id = parse_file_name(name)) {
             if (auto f = look_at(*id, found)) return f;
-            if (!whole_.find(*id)) unread.push_back(*id);
         } else if (auto const begun = parse_file_name(part); begun && name.ends_with(part_suffix)) {
             found.parts.push_back(*begun);
         } else if (!linked_range::owner_of(name).empty()) {
@@ -220,8 +217,9 @@ failure files<Files>::look_at(snapshot_id const& id, found_snapshots& found) {
 /// Converts the snapshots that another file policy has written. Fails if the key may be wrong: a
 /// node would take that for damage, give up its log, and replace them (rule: one-file-policy).
 template <class Files>
-failure files<Files>::convert_unread(std::vector<snapshot_id> const& unread,
-                                     found_snapshots& found) {
+failure files<Files>::convert_unread(found_snapshots& found) {
+    auto unread = damaged_;
+    unread.insert(unread.end(), unreadable_.begin(), unreadable_.end());
     std::string unknown;
     bool has_converted = false;
     for (auto const& id : unread) {
@@ -230,8 +228,8 @@ failure files<Files>::convert_unread(std::vector<snapshot_id> const& unread,
         if (result == adoption::unknown_policy) unknown = path_of(id);
         if (result == adoption::converted) has_converted = true;
     }
-    if (std::vector<snapshot_id> ignored; has_converted)
-        if (auto f = look_around(found, ignored)) return f;
+    if (has_converted)
+        if (auto f = look_around(found)) return f;
     if (unknown.empty() || !whole_.list().empty()) return {};
     return {errc::store_foreign,
             unknown +
