@@ -78,23 +78,37 @@ run_searches() { # 10: the searches and simulated examples that CI leaves out
 seeds() { # seeds FIRST [WORD...]: half of the seeds, started by these words
     QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$((long_seeds / 2)) "${@:2}" $demo/simulation
 }
+run_simulation() { # 80: twenty times as many seeds, all different from those of CI
+    built gcc-release simulate && check test/tools/traces.sh build/gcc-release/bin/simulate
+    built demo simulation simulate leased_fallbacks || return
+    check side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
+    check side_by_side $demo/simulate --sessions --witnesses --first 2001 \
+        --seeds $((long_seeds / 20)) -- \
+        env QUORATE_FIRST_SEED=2001 QUORATE_SEEDS=$((long_seeds / 2)) $demo/leased_fallbacks
+}
+
 fleets() { $demo/simulate --fleet --first "$1" --seeds $((long_seeds / 8)); }
 catalogs() { # crashes the catalog's leader at every step
     QUORATE_LONG=1 QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=$long_seeds $demo/simulation -t sim_catalog
 }
-run_simulation() { # 110: twenty times as many seeds, all different from those of CI
-    built gcc-release simulate && check test/tools/traces.sh build/gcc-release/bin/simulate
-    built demo simulation cores simulate leased_fallbacks || return
-    check side_by_side seeds 2001 -- seeds $((2001 + long_seeds / 2))
+run_simulated_hosts() { # 30: more seeds of hosts and the catalog
+    built demo simulation simulate || return
     check side_by_side catalogs 1000001 -- catalogs 2000001
-    check env QUORATE_FIRST_SEED=5 QUORATE_SEEDS=$((5 * long_seeds)) $demo/simulation \
+    check side_by_side $demo/simulate --fleet --witnesses --first 1001 \
+        --seeds $((long_seeds / 80)) -- \
+        env QUORATE_FIRST_SEED=5 QUORATE_SEEDS=$((5 * long_seeds)) $demo/simulation \
         -t sim_catalog_space
-    check env QUORATE_LONG=1 $demo/simulation -t 'sim_existing_stores/*every_step'
-    check env QUORATE_LONG=1 $demo/cores
-    check env QUORATE_FIRST_SEED=2001 QUORATE_SEEDS=$((long_seeds / 2)) $demo/leased_fallbacks
-    check $demo/simulate --sessions --witnesses --first 2001 --seeds $((long_seeds / 20))
-    check $demo/simulate --fleet --witnesses --first 1001 --seeds $((long_seeds / 80))
     check side_by_side fleets 1001 -- fleets $((1001 + long_seeds / 8))
+}
+
+settings() { # settings FIRST: half of the 32
+    QUORATE_LONG=1 QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=16 $demo/simulation \
+        -t 'sim_existing_stores/*every_step'
+}
+run_every_step() { # 30: crashes at every step of an import or load, and each tolerated failure
+    built demo simulation cores || return
+    check side_by_side settings 1 -- settings 17
+    check env QUORATE_LONG=1 $demo/cores
 }
 
 scopes() { QUORATE_LONG=1 "${@:2}" $demo/exhaustive "--run_test=$1"; } # scopes FILTER [WORD...]
