@@ -105,7 +105,7 @@ settings() { # settings FIRST: half of the 32
     QUORATE_LONG=1 QUORATE_FIRST_SEED=$1 QUORATE_SEEDS=16 $demo/simulation \
         -t 'sim_existing_stores/*every_step'
 }
-run_every_step() { # 30: crashes at every step of an import or load, and each tolerated failure
+run_every_step() { # 20: crashes at every step of an import or load, and each tolerated failure
     built demo simulation cores || return
     check side_by_side settings 1 -- settings 17
     check env QUORATE_LONG=1 $demo/cores
