@@ -77,8 +77,12 @@ private:
                std::optional<demand> const& order) {
         look();
         std::vector<std::string> zones;
-        for (log const& each : logs_)
-            if (each.cluster == at.cluster && floor < each.last) zones.push_back(each.zone);
+        auto last = at.last_index;  // a follower that forwarded the write may not have it yet
+        for (log const& each : logs_) {
+            if (each.cluster != at.cluster) continue;
+            if (floor < each.last) zones.push_back(each.zone);
+            last = std::max(last, each.last);
+        }
         auto const meets = [&](demand const& d) {
             return d.copies <= zones.size() &&
                    (!d.needs_both_sites || (contains(zones, "east") && contains(zones, "west")));
@@ -87,11 +91,11 @@ private:
             p_.fail(concat({"O45: a write is acknowledged with ", zones.size(), " copies, under ",
                             at.configuration}));
         if (at.cluster != cluster_) {
-            if (at.last_index <= highest_.index || at.term <= highest_.term)
+            if (last <= highest_.index || at.term <= highest_.term)
                 p_.fail("O46: a new cluster repeats an index or a term");
             cluster_ = at.cluster;
         }
-        highest_ = {std::max(highest_.term, at.term), std::max(highest_.index, at.last_index)};
+        highest_ = {std::max(highest_.term, at.term), std::max(highest_.index, last)};
     }
 
     piloted_servers& p_;
